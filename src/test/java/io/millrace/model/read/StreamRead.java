@@ -16,7 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Handles some events of a stream and disconnects. It then resumes with {@code Last-Event-ID}, as a browser does. */
+/**
+ * Handles some events of a stream and disconnects. It then resumes with {@code Last-Event-ID}, as a browser does, or from what its group has
+ * committed.
+ */
 public record StreamRead(boolean inGroup) implements Action {
     private record Client(Reading reading, AtomicReference<String> lastId) {}
 
@@ -34,10 +37,18 @@ public record StreamRead(boolean inGroup) implements Action {
                                 : new Reading(life.model(), READ_UNCOMMITTED),
                         new AtomicReference<>("")));
         read(life, client, random, client.reading().count() + 1 + random.nextInt(5));
+        String handled = requireNonNull(client.lastId().getAndUpdate(id -> inGroup ? "" : id));
+        if (inGroup && !handled.isEmpty() && random.nextBoolean()) {
+            life.http(random).probe().commitEvent(life.topic(), group(life), handled);
+        }
         life.retry("a stream resumes", () -> {
             read(life, client, random, Integer.MAX_VALUE);
             life.offsets().expectComplete(client.reading());
         });
+    }
+
+    private static String group(Life life) {
+        return life.topic() + "-stream";
     }
 
     /** A stream may fail only to report that its next records were deleted. The client then continues after them. */
@@ -56,11 +67,11 @@ public record StreamRead(boolean inGroup) implements Action {
         if (life.offsets().missing(reading).isEmpty()) {
             return;
         }
+        String path = "/topics/" + life.topic() + "/stream?from=earliest&isolation=read_uncommitted";
         URI uri = life.http(random)
                 .probe()
                 .uri()
-                .resolve("/topics/" + life.topic() + "/stream?from=earliest&isolation=read_uncommitted"
-                        + (inGroup ? "&group=" + life.topic() + "-stream" : ""));
+                .resolve(inGroup ? "/api/v1" + path + "&encoding=text&group=" + group(life) : path);
         life.log("after '" + client.lastId() + "'");
         try (Events events = new Events(uri, requireNonNull(client.lastId().get()))) {
             life.retry("a stream sends every record", () -> {
@@ -74,7 +85,9 @@ public record StreamRead(boolean inGroup) implements Action {
                         skipDeleted(life, client, event.get());
                         return;
                     }
-                    reading.accept(Message.of(event.get().fields()));
+                    if (event.get().name().equals("message")) {
+                        reading.accept(Message.of(event.get().fields()));
+                    }
                     client.lastId().set(event.get().id());
                 }
             });
