@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.common.ChangeOutcomes;
 import io.millrace.common.Secret;
 import io.millrace.common.text.EmbeddedMessage;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;
 import io.millrace.monitoring.clients.ClientKey;
 import io.millrace.security.keys.KeySource;
@@ -385,9 +386,22 @@ public final class BrokerHttpClient {
         if (!answer.isOk()) {
             throw CommandFailure.failed("The broker at " + displayAddress + " returned an error: "
                     + EmbeddedMessage.asSentence(answer.errorMessage())
-                    + (answer.status() == UNAUTHORIZED ? " " + credentialsHint() : ""));
+                    + hint(answer));
         }
         return answer.json();
+    }
+
+    private String hint(Response error) {
+        if (error.status() == UNAUTHORIZED) {
+            return " " + credentialsHint();
+        }
+        // The broker reports a topic or group that the user may not describe as missing.
+        boolean mayBeHidden = credentials.isPresent()
+                && (error.errorCode() == ProblemCode.TOPIC_NOT_FOUND.code()
+                        || error.errorCode() == ProblemCode.GROUP_NOT_FOUND.code());
+        return mayBeHidden
+                ? " If it should exist, an administrator can check your permissions with 'millrace acl explain'."
+                : "";
     }
 
     private String credentialsHint() {

@@ -56,6 +56,24 @@ class BrokerHttpClientTest {
     }
 
     @Test
+    void tellsAnAuthenticatedUserThatAMissingTopicOrGroupMayBeHidden() {
+        for (int code : List.of(40401, 40404, 40405)) {
+            String body = "{\"error_code\":" + code + ",\"detail\":\"It does not exist.\"}";
+            server.createContext("/" + code, exchange -> respond(exchange, 404, JSON, body));
+        }
+        BrokerHttpClient ann = new BrokerHttpClient(
+                "127.0.0.1:" + server.getAddress().getPort(),
+                Map.of("basic.auth.user.info", "ann:password"),
+                new OutageWarnings(Optional.empty()),
+                WaitPolicy.READ_ONLY);
+
+        assertThatThrownBy(() -> ann.get("/40401")).hasMessageContainingAll("does not exist.", "acl explain");
+        assertThatThrownBy(() -> ann.get("/40404")).hasMessageContainingAll("does not exist.", "acl explain");
+        assertThatThrownBy(() -> ann.get("/40405")).hasMessageEndingWith("It does not exist.");
+        assertThatThrownBy(() -> client.get("/40404")).hasMessageEndingWith("It does not exist.");
+    }
+
+    @Test
     void keepsThePathPrefixOfAProxy() throws Exception {
         server.createContext("/millrace/subjects", exchange -> respond(exchange, 200, JSON, "[]"));
         String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/millrace/";
