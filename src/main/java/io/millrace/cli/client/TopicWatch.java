@@ -1,7 +1,9 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +31,7 @@ public final class TopicWatch {
     private final Map<String, Uuid> ids = new HashMap<>();
 
     private final Map<TopicPartition, Integer> leaderEpochs = new HashMap<>();
+    private final Set<TopicPartition> partitions = new HashSet<>();
     private List<Node> brokers = List.of();
     private boolean hasNewLeaders;
     private boolean isVerified;
@@ -43,6 +46,11 @@ public final class TopicWatch {
     /** Returns the IDs of the topics that exist, unless the brokers are too old to report them. */
     public Map<String, Uuid> ids() {
         return Map.copyOf(ids);
+    }
+
+    /** Returns the partitions that have had a leader in any response, including those that were added since the first. */
+    public Set<TopicPartition> partitions() {
+        return Collections.unmodifiableSet(partitions);
     }
 
     /**
@@ -103,6 +111,9 @@ public final class TopicWatch {
             for (var partition : topic.partitions()) {
                 TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
                 int known = leaderEpochs.computeIfAbsent(key, first -> partition.leaderEpoch());
+                if (partition.leaderId() >= 0) {
+                    partitions.add(key);
+                }
                 if (partition.leaderId() >= 0 && partition.leaderEpoch() > known) {
                     leaderEpochs.put(key, partition.leaderEpoch());
                     hasNewLeaders = true;

@@ -13,6 +13,7 @@ import io.millrace.common.text.Durations;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class ConsumeCommand implements Callable<Integer> {
     private static final long IDLE_MS = 50;
     private static final int MAX_POLL_RECORDS = 5_000;
+    private static final int ADDED_PARTITIONS_CHECK_MS = 15_000;
 
     private final Console console;
     private final RecordBuffer out;
@@ -206,7 +208,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             } else {
                 try (var consumer =
                         new RangeConsumer(client, clock, watch, transactions, () -> properties(transactions), follow)) {
-                    read(consumer, range, skipped, filter);
+                    read(consumer, watch, range, skipped, filter);
                 }
             }
         }
@@ -278,7 +280,9 @@ public final class ConsumeCommand implements Callable<Integer> {
         group.ifPresentOrElse(
                 id -> defaults.put(ConsumerConfig.GROUP_ID_CONFIG, id),
                 () -> defaults.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLL_RECORDS));
-        if (!follow) {
+        if (follow) {
+            defaults.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, ADDED_PARTITIONS_CHECK_MS);
+        } else {
             // Closing the consumer waits for its last fetch, which waits at the end of the log.
             defaults.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
         }
@@ -342,7 +346,8 @@ public final class ConsumeCommand implements Callable<Integer> {
                 .toList());
     }
 
-    private void read(RangeConsumer consumer, ReadRange range, SkippedPartitions skipped, ConsumeFilter filter)
+    private void read(
+            RangeConsumer consumer, TopicWatch watch, ReadRange range, SkippedPartitions skipped, ConsumeFilter filter)
             throws IOException, InterruptedException {
         RecordOutput output = output(filter);
         // A partition may receive records before this command notices that it is back.
@@ -355,6 +360,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                     .flatMap(topic -> chosenPartitions(kafka, topic).stream())
                     .toList();
         });
+        Set<TopicPartition> known = new HashSet<>(chosen);
         consumer.add(skipped.skipOffline(chosen), range);
         remainingRecords = maxMessages.orElse(Long.MAX_VALUE);
         if (!readUncommitted) {
@@ -365,6 +371,12 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         while (wantsMore() && (follow || !consumer.isDone() || skipped.isAwaited())) {
             consumer.add(skipped.takeRecovered(), afterRecovery);
+            if (follow && partitions.isEmpty()) {
+                // Every record of an added partition is new.
+                consumer.add(
+                        watch.partitions().stream().filter(known::add).toList(),
+                        new ReadRange(new StartPosition.Beginning(), range.until()));
+            }
             if (consumer.isDone()) {
                 Thread.sleep(IDLE_MS);
                 continue;

@@ -333,6 +333,21 @@ class ProduceConsumeTest {
     }
 
     @Test
+    void followsAddedPartitionsFromTheirBeginning() {
+        output("", "topic create growing -p 1");
+        output("a\nb", "produce growing");
+        CapturedConsole reader = new CapturedConsole("", () -> {
+            output("", "topic alter growing --partitions 2 --yes");
+            output("c\nd", "produce growing --partition 1");
+        });
+        String command = "consume growing --follow --tail 1 -n 3 -X metadata.max.age.ms=100 -b " + node().bootstrap();
+
+        assertThat(reader.runner().run(command.split(" ", -1))).as(reader.err()).isZero();
+
+        assertThat(reader.out().lines()).containsExactly("b", "c", "d");
+    }
+
+    @Test
     void aSlowReaderDoesNotCountAsASilentBroker() {
         output("", "topic create slow -p 1");
         output("first", "produce slow");
