@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes from one command, which all stop at once: none of them may wait for a majority that does not come back. */
 @Tag("fault")
-@Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class DevClusterIT {
