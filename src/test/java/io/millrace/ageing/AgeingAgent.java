@@ -111,7 +111,7 @@ public final class AgeingAgent {
         static void shrink(
                 @Advice.FieldValue("MAX_BYTES") int maxBytes,
                 @Advice.FieldValue(value = "bytes", readOnly = false) long bytes) {
-            bytes = maxBytes - (256 << 10);
+            bytes = Math.max(bytes, maxBytes - (256L << 10));
         }
     }
 }
