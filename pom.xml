@@ -28,38 +28,35 @@
     <!-- The tag of the tests that need the profile "packages", which includes them. -->
     <millrace.it.excluded>packages</millrace.it.excluded>
     <millrace.notices.directory>${project.build.outputDirectory}/META-INF/third-party</millrace.notices.directory>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
-    <!-- Patch releases of the Netty and the Jackson that this Vert.x is built with. -->
-    <netty.version>4.2.21.Final</netty.version>
-    <jackson.version>2.21.9</jackson.version>
+    <!-- Later releases of the Netty and the Jackson that this Vert.x is built with. -->
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- Members of different minor releases do not join each other: changing this takes a full restart of every cluster. -->
     <hazelcast.version>5.7.0</hazelcast.version>
     <kafka.version>4.4.0</kafka.version>
-    <kafka.tools.version>4.3.1</kafka.tools.version>
-    <!-- The one that vertx-micrometer-metrics is built with. -->
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The one that micrometer-registry-prometheus is built with. -->
-    <prometheus.version>1.7.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <!-- The one that this Netty names. -->
-    <tcnative.version>2.0.85.Final</tcnative.version>
-    <zstd.version>1.6.0-2</zstd.version>
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <tcnative.version>2.0.86.Final</tcnative.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <re2j.version>1.9</re2j.version>
     <cel.version>0.15.0</cel.version>
-    <!-- The one that CEL brings. -->
-    <protobuf.version>4.36.2</protobuf.version>
-    <guava.version>33.7.2-jre</guava.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <guava.version>33.8.0-jre</guava.version>
     <avro.version>1.12.2</avro.version>
     <!-- The line that uses the Jackson that Vert.x and Avro use. -->
     <jsonschema.version>2.0.8</jsonschema.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <cronutils.version>9.2.1</cronutils.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
@@ -71,20 +68,19 @@
     <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <selenium.version>4.55.0</selenium.version>
-    <axe.version>4.11.1</axe.version>
+    <axe.version>4.14.1</axe.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.30.0</jazzer.version>
     <lincheck.version>3.7</lincheck.version>
-    <!-- The one that Lincheck brings. -->
-    <asm.version>9.9.1</asm.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <antrun.version>3.1.0</antrun.version>
-    <assembly.version>3.7.1</assembly.version>
+    <asm.version>9.11.1</asm.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <antrun.version>3.2.0</antrun.version>
+    <assembly.version>3.8.0</assembly.version>
     <palantir.version>2.103.0</palantir.version>
   </properties>
 
@@ -112,7 +108,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- As CEL was built with; Vert.x's list names an older one. -->
+        <!-- CEL needs a later one than Vert.x's list names. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
@@ -204,7 +200,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Trees of JSON, which Avro brings and schemas of all kinds are read with; of Vert.x's version. -->
+    <!-- Trees of JSON, which Avro brings and schemas of all kinds are read with. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -410,7 +406,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -453,7 +449,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Protobuf's own JSON, to hold ours against; of the version that CEL brings. -->
+    <!-- Protobuf's own JSON, to hold ours against. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
@@ -515,7 +511,7 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
-      <version>4.0.2</version>
+      <version>5.0.0</version>
       <scope>test</scope>
     </dependency>
     <!-- To compile the Streams application of a test against; it runs with the jars of src/test/peers/streams. -->
@@ -576,14 +572,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -592,7 +588,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
@@ -605,12 +601,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>picocli</id>
@@ -628,12 +624,13 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+            <arg>-XDignore.symbol.file</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -667,7 +664,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -689,12 +686,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -792,7 +789,7 @@
         <!-- Resolves the programs that integration tests run beside the broker, each away from our own class path. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>peers</id>
@@ -815,17 +812,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- The long tests (console, crowd, fault) come first, so that no core is idle while the last one ends. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- A named test is in only one execution. -->
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
-          <systemPropertyVariables>
-            <millrace.test.process>0${surefire.forkNumber}</millrace.test.process>
-            <millrace.it.build.java>${java.home}/bin/java</millrace.it.build.java>
-          </systemPropertyVariables>
+          <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.it.tmpdir}"</argLine>
           <properties>
             <configurationParameters>
@@ -861,12 +855,15 @@
   </build>
 
   <profiles>
-    <!-- Later compilers warn of more. -->
+    <!-- Later compilers warn of more. With a release option, nothing can suppress the warning about the JDK's option for O_DIRECT. -->
     <profile>
       <id>no-warnings</id>
-      <activation><jdk>17</jdk></activation>
+      <activation><jdk>25</jdk></activation>
       <properties>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <maven.compiler.release/>
+        <maven.compiler.source>25</maven.compiler.source>
+        <maven.compiler.target>25</maven.compiler.target>
       </properties>
     </profile>
     <!-- target/millrace-junit.jar, which brings a broker into the tests of other projects. On by default; -Dquick leaves it out. -->
@@ -910,7 +907,7 @@
             <!-- As an artifact of its own: this project's dependencies would come along with a classifier. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-install-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>junit</id>
@@ -1178,7 +1175,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.1</version>
+            <version>2.11.1</version>
             <executions>
               <execution>
                 <phase>prepare-package</phase>

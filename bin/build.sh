@@ -5,29 +5,24 @@ is_stale() {
   [ ! -f "$jar" ] || [ -n "$(find "$home/pom.xml" "$home/src/main" -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 
-# Prints the JDK of a java or javac binary. The launchers of macOS and the shims of version managers are not inside it.
+# Prints the JDK of a java binary. The launchers of macOS and the shims of version managers are not inside it.
 home_of() {
   local real
   real=$(readlink -f "$1")
   if [ -r "${real%/*/*}/release" ]; then
     echo "${real%/*/*}"
   else
-    java_property "${1%/*}/java" java.home
+    java_property "$1" java.home
   fi
 }
 
 build() {
   command -v mvn >/dev/null || fail "cannot build the jar: Maven (mvn) was not found on the PATH." \
-    "Install it, for example with: apt-get install maven"
-  local javac jdk='' # Prefer the JDK that the user selected with JAVA_HOME or the PATH.
-  for javac in "${JAVA_HOME:+$JAVA_HOME/bin/javac}" "$(command -v javac || true)" "$(home_of "$java")/bin/javac"; do
-    if [ -z "$jdk" ] && [ -x "$javac" ]; then
-      jdk=$(home_of "$javac")
-      [ -x "$jdk/bin/javac" ] || jdk=''
-    fi
-  done
-  [ -n "$jdk" ] || fail "cannot build the jar: $java is not part of a JDK." \
-    "Install one, for example with: apt-get install openjdk-17-jdk-headless"
+    "Install Maven 3.10 or later from https://maven.apache.org."
+  local jdk
+  jdk=$(home_of "$java")
+  [ -x "$jdk/bin/javac" ] || fail "cannot build the jar: $java is not part of a JDK." \
+    "Set JAVA_HOME to one, or install one, for example with: apt-get install openjdk-25-jdk-headless"
   echo "millrace: building target/millrace.jar (the first build takes about a minute) ..." >&2
   # Without jansi.noreset, Debian's Maven prints escape codes even in batch mode.
   (cd "$home" && JAVA_HOME=$jdk MAVEN_OPTS="-Djansi.noreset=true ${MAVEN_OPTS:-}" mvn -q -B -ntp -Dmaven.test.skip=true -Dquick package) >&2 ||

@@ -1,9 +1,9 @@
 # A Millrace broker that can replace apache/kafka; see docs/guides/docker.md. Build from the root of the source tree:
 #   docker build -f docker/Dockerfile -t millrace .
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /build
 COPY docker/kafka-tools.xml docker/
-RUN mvn -q -B -ntp -f docker/kafka-tools.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies \
+RUN mvn -q -B -ntp -f docker/kafka-tools.xml org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DincludeScope=runtime -DoutputDirectory=/build/kafka-tools
 COPY pom.xml LICENSE ./
 COPY .mvn .mvn

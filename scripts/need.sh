@@ -4,6 +4,12 @@ need() { # program, Debian package
   command -v "$1" >/dev/null || install_package "$@"
 }
 
+need_maven() { # Debian's and conda-forge's are too old.
+  command -v mvn >/dev/null && return
+  echo "$(basename "$0"): mvn is missing. Install Maven 3.10 or later from https://maven.apache.org." >&2
+  exit 1
+}
+
 need_header() { # C header, Debian package
   gcc -E -include "$1" - </dev/null >/dev/null 2>&1 || install_package "$@"
 }
@@ -21,7 +27,7 @@ install_package() { # what is missing, Debian package
   exit 1
 }
 
-# For programs that Debian does not have. Installs them under target/ with micromamba, and adds them to the PATH.
+# For programs that Debian does not have, or only in too old a version. Installs them under target/ with micromamba, and adds them to the PATH.
 need_conda() { # program, conda-forge package
   command -v "$1" >/dev/null && return
   local self prefix=$PWD/target/conda/$2

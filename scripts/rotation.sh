@@ -1,6 +1,5 @@
-# Sourced by bin/test and .ci/run: selects by the commit what does not fit into every run of continuous integration.
+# Sourced by bin/test: selects by the commit what does not fit into every run of continuous integration.
 
-# An odd number, so that each share runs on both Java versions in turn.
 SHARES=13
 
 # Prints a number that grows by one with each commit. A shallow clone lacks the history to count, and uses the commit's hash.
@@ -36,16 +35,5 @@ print_share() {
   echo "Share $share of $SHARES of the long test classes"
   for part in included left-out; do
     echo "${part/-/ }: $(long_classes $part | sed 's#.*/##; s#\.java$##' | xargs)" | fold -s -w 160
-  done
-}
-
-# Prints the java program of an installed major version, or nothing.
-find_java() { # version
-  local release
-  for release in "${JAVA_HOME:-}/release" /usr/lib/jvm/*/release; do
-    if grep -qsE "^JAVA_VERSION=\"$1[.\"]" "$release"; then
-      echo "${release%/release}/bin/java"
-      return
-    fi
   done
 }

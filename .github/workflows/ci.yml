@@ -34,9 +34,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Make Java 25 available beside Debian's Java 17
-        run: mkdir -p /usr/lib/jvm && ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25 && apt-get install -y openjdk-17-jdk-headless
-      - run: JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 PATH="/usr/lib/jvm/java-17-openjdk-amd64/bin:$PATH" .ci/run
+      - run: .github/install-maven
+      - run: .ci/run
 
   release:
     if: github.ref_type == 'tag'
@@ -49,7 +48,8 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - run: .github/install-maven
       - name: Build and sign
         env:
           RELEASE_KEY: ${{ secrets.RELEASE_KEY }}

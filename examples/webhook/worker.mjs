@@ -1,4 +1,4 @@
-// Posts each job of a queue to a webhook. Needs Node.js 18 or later, and no packages. Start as many as you need:
+// Posts each job of a queue to a webhook. Needs Node.js 26 or later, and no packages. Start as many as you need:
 //   node worker.mjs http://127.0.0.1:8080/api/v1/topics/events/queues/webhooks https://example.org/hook
 // With http.login=true, put an API token into MILLRACE_TOKEN.
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// A queue worker that needs only Node.js 18 or later. Replace handle(), and start as many as you need:
+// A queue worker that needs only Node.js 26 or later. Replace handle(), and start as many as you need:
 //   node worker.mjs emails http://broker-1:8080 http://broker-2:8080 http://broker-3:8080
 // With http.login=true, put an API token into MILLRACE_TOKEN.
 import { setTimeout as sleep } from 'node:timers/promises';

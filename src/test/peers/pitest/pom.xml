@@ -16,7 +16,7 @@
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest-command-line</artifactId>
-      <version>1.22.1</version>
+      <version>1.31.0</version>
     </dependency>
     <dependency>
       <groupId>org.pitest</groupId>
@@ -27,7 +27,7 @@
       <!-- Must match junit.version in the main build. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>1.14.5</version>
+      <version>6.1.3</version>
     </dependency>
   </dependencies>
 </project>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A JUnit 5 extension that provides a {@link Millrace} broker to tests.
+ * A JUnit Jupiter extension that provides a {@link Millrace} broker to tests.
  *
  * <pre>{@code
  * @ExtendWith(MillraceExtension.class) // one broker for all tests of the class

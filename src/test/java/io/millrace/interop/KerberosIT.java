@@ -18,11 +18,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.PrivilegedExceptionAction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginContext;
@@ -277,11 +277,11 @@ class KerberosIT {
         return Stream.concat(common, Stream.of(arguments)).toArray(String[]::new);
     }
 
-    private <T> T asAdmin(PrivilegedExceptionAction<T> action) throws Exception {
+    private <T> T asAdmin(Callable<T> action) throws Exception {
         JaasContext jaas = JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(kdc.jaas(ADMIN))));
         LoginContext login = new LoginContext(jaas.name(), null, null, jaas.configuration());
         login.login();
-        return Subject.doAs(login.getSubject(), action);
+        return Subject.callAs(login.getSubject(), action);
     }
 
     private WireClient rawClient() {

@@ -13,7 +13,6 @@ import io.millrace.testkit.EveryAnswer;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.KafkaTools;
-import io.millrace.testkit.OldClientProgram;
 import io.millrace.testkit.PeerClasspath;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -279,15 +278,15 @@ class SecureClientsIT {
         try (OutputStream out = Files.newOutputStream(home.resolve("trust.jks"))) {
             store.store(out, "secret".toCharArray());
         }
-        // This client cannot authenticate on Java 23 or later, so it does not follow the tests to another JVM.
+        // This client cannot authenticate on Java 23 or later, so Debian's default Java runs its source.
         List<String> command = new ArrayList<>(List.of(
-                System.getProperty("millrace.it.build.java", ChildProcess.java()),
+                "/usr/lib/jvm/default-java/bin/java",
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                PeerClasspath.of("clients-2.1").withTestClasses(),
-                OldClientProgram.class.getName(),
+                PeerClasspath.of("clients-2.1").toString(),
+                "src/test/java/io/millrace/testkit/OldClientProgram.java",
                 "127.0.0.1:" + LOGIN_PORT,
                 "old-login",
                 "none",

@@ -24,10 +24,17 @@ class DebianPackageIT {
 
     private static final String JAR = "/usr/share/millrace/lib/millrace.jar";
 
-    /** The JDK of the build, which is usually Java 17 and so needs no training run. */
-    private static final Path JAVA_HOME = Path.of(System.getProperty("millrace.it.build.java", ChildProcess.java()))
-            .resolve("../..")
-            .normalize();
+    private static final String JAVA_HOME = "/usr/local/java";
+
+    /** This test's Java need not come from a package. */
+    private static final String ANY_JAVA = "--ignore-depends=java25-runtime-headless,default-jre-headless";
+
+    /** Omits the training run, which takes minutes and has its own test. */
+    private static final String JAVA = """
+            #!/bin/sh
+            for word; do shift; [ "$word" = --train ] || set -- "$@" "$word"; done
+            exec '%s' "$@"
+            """.formatted(ChildProcess.java());
 
     @Test
     void installsRunsUpgradesAndLeavesNothing(@TempDir Path home) throws Exception {
@@ -39,10 +46,12 @@ class DebianPackageIT {
 
             // At a low priority, the package would get little CPU time for its archive beside other tests.
             Files.writeString(debian.path("/usr/local/bin/nice"), "#!/bin/sh\nexec \"$@\"\n");
-            debian.run("chmod", "755", "/usr/local/bin/nice");
+            debian.run("mkdir", "-p", JAVA_HOME + "/bin");
+            Files.writeString(debian.path(JAVA_HOME + "/bin/java"), JAVA);
+            debian.run("chmod", "755", "/usr/local/bin/nice", JAVA_HOME + "/bin/java");
             Files.writeString(debian.path("/etc/default/millrace"), "JAVA_HOME=\"" + JAVA_HOME + "\"\n");
 
-            debian.run("dpkg", "--force-confold", "-i", "/tmp/millrace.deb");
+            debian.run("dpkg", ANY_JAVA, "--force-confold", "-i", "/tmp/millrace.deb");
             assertThat(debian.path("/var/cache/millrace")).isDirectoryContaining("glob:**/millrace-*.jsa");
             Path notices = debian.path("/usr/share/doc/millrace/third-party");
             assertThat(notices).isDirectoryRecursivelyContaining("glob:**/kafka-clients-*/NOTICE");
@@ -63,7 +72,8 @@ class DebianPackageIT {
             debian.run("chown", "root:root", SETTINGS, "/etc/default/millrace"); // as older packages had them
             debian.run("chmod", "644", SETTINGS, "/etc/default/millrace");
             debian.run("chmod", "555", "/var/cache/millrace");
-            assertThat(debian.run("dpkg", "-i", "/tmp/millrace.deb")).contains("The CDS archive was not created");
+            assertThat(debian.run("dpkg", ANY_JAVA, "-i", "/tmp/millrace.deb"))
+                    .contains("The CDS archive was not created");
             assertThat(debian.run("stat", "-c", "%U:%G:%a", SETTINGS, "/etc/default/millrace"))
                     .as("there may be passwords in them")
                     .isEqualToIgnoringWhitespace("root:millrace:640 root:millrace:640");

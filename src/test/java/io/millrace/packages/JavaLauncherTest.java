@@ -35,14 +35,14 @@ class JavaLauncherTest {
     void reportsThatTheLauncherHasNoJdk(@TempDir Path home) throws Exception {
         script(home.resolve("usr/bin/java"), "exit 1");
 
-        assertThat(errorsOfFirstStart(home)).contains("Java 17 or later was not found");
+        assertThat(errorsOfFirstStart(home)).contains("Java 25 or later was not found");
     }
 
     @Test
     void warnsThatItIgnoresJavaHome(@TempDir Path home) throws Exception {
         String errors = runInstalled(home, "installed", "PATH=\"$JAVA_HOME/bin:$PATH\" JAVA_HOME=/missing");
 
-        assertThat(errors).contains("JAVA_HOME is /missing, which has no Java 17 or later");
+        assertThat(errors).contains("JAVA_HOME is /missing, which has no Java 25 or later");
     }
 
     @Test

@@ -28,10 +28,9 @@ class StartScriptIT {
     private static final String JAVA = """
             #!/bin/sh
             for word; do
-              case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo "nice=$(nice)" "$@" | sed 's/ --client-java=.*//' >"${word#*=}" ;; esac
+              case $word in -XX:AOTCacheOutput=*) echo "nice=$(nice)" "$@" | sed 's/ --client-java=.*//' >"${word#*=}" ;; esac
               case $word in --client-java=-XX:AOTCacheOutput=*) echo commands >"${word#*=*=}" ;; esac
             done
-            if [ "$1" = -XX:+PrintFlagsFinal ] && grep -q '"25' "$JAVA_HOME/release"; then echo AOTCacheOutput; fi
             echo "$@"
             """;
 
@@ -40,15 +39,15 @@ class StartScriptIT {
         Path jar = install(home);
         Path lib = home.resolve("lib");
 
-        assertThat(run(home, "start")).doesNotContain("SharedArchiveFile").endsWith("-jar " + jar + " start");
+        assertThat(run(home, "start")).doesNotContain("AOTCache").endsWith("-jar " + jar + " start");
         Await.until("the archive for the next start", () -> archives(lib).size() == 1);
         Path archive = archives(lib).get(0);
         assertThat(archive).as("is written at the lowest priority").content().startsWith("nice=19 ");
-        assertThat(run(home, "version")).contains("-XX:SharedArchiveFile=" + archive);
+        assertThat(run(home, "version")).contains("-XX:AOTCache=" + archive);
 
         // Built again from the same sources: the JVM would refuse the archive.
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(60)));
-        assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
+        assertThat(run(home, "version")).doesNotContain("AOTCache");
     }
 
     @ParameterizedTest
@@ -59,7 +58,6 @@ class StartScriptIT {
     })
     void leavesClassSharingToTheUsersOptions(String variable, String option, @TempDir Path home) throws Exception {
         install(home);
-        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
         run(home, "--create-archive");
 
         assertThat(run(home, "start")).contains("-XX:AOTCache=");
@@ -69,7 +67,6 @@ class StartScriptIT {
     @Test
     void trainsTheAotCacheOnlyOnRequest(@TempDir Path home) throws Exception {
         install(home);
-        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
         Path lib = home.resolve("lib");
 
         run(home, "start");
@@ -101,10 +98,10 @@ class StartScriptIT {
         Files.write(archive, Arrays.copyOf(content, content.length - (truncated ? 1 : 0)));
         Files.setLastModifiedTime(archive, written);
 
-        assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
-        assertThat(run(home, "start")).doesNotContain("SharedArchiveFile");
+        assertThat(run(home, "version")).doesNotContain("AOTCache");
+        assertThat(run(home, "start")).doesNotContain("AOTCache");
 
-        Await.until("a new archive is used", () -> run(home, "version").contains("SharedArchiveFile=" + archive));
+        Await.until("a new archive is used", () -> run(home, "version").contains("AOTCache=" + archive));
     }
 
     @ParameterizedTest
@@ -186,13 +183,12 @@ class StartScriptIT {
 
         String archive = run(home, "--create-archive");
 
-        assertThat(run(home, "version")).contains("-XX:SharedArchiveFile=" + archive);
+        assertThat(run(home, "version")).contains("-XX:AOTCache=" + archive);
     }
 
     @Test
     void commandsPreferTheirOwnArchiveWhileItIsIntact(@TempDir Path home) throws Exception {
         install(home);
-        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
         String archive = run(home, "--create-archive");
 
         assertThat(run(home, "topic list")).contains("-XX:AOTCache=" + archive + "-commands ");
@@ -205,7 +201,7 @@ class StartScriptIT {
     /** Returns the jar. */
     private static Path install(Path home) throws IOException {
         Files.createDirectories(home.resolve("java/bin"));
-        Files.writeString(home.resolve("java/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(home.resolve("java/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"25.0.1\"\n");
         program(home.resolve("java/bin/java"), JAVA);
         Files.createDirectories(home.resolve("bin"));
         for (String script : List.of("millrace", "share-classes")) {

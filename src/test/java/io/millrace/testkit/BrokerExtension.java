@@ -50,7 +50,7 @@ public final class BrokerExtension implements ParameterResolver, AfterTestExecut
             return broker;
         }
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(ClientSession.class, key -> new ClientSession(broker), ClientSession.class);
+                .computeIfAbsent(ClientSession.class, key -> new ClientSession(broker), ClientSession.class);
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class BrokerExtension implements ParameterResolver, AfterTestExecut
     private static SharedBroker shared(ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(SharedBroker.class, key -> SharedBroker.start(), SharedBroker.class);
+                .computeIfAbsent(SharedBroker.class, key -> SharedBroker.start(), SharedBroker.class);
     }
 
     /** The broker and its directory, both gone after the last test. */

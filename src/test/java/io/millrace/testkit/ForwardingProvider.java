@@ -24,6 +24,7 @@ public abstract class ForwardingProvider extends FileSystemProvider {
     protected final FileSystemProvider real;
     private final ForwardingFileSystem files;
 
+    @SuppressWarnings("this-escape") // The file system only stores its provider.
     protected ForwardingProvider(FileSystemProvider real) {
         this.real = real;
         this.files = new ForwardingFileSystem(this, real.getFileSystem(URI.create("file:///")));

@@ -62,10 +62,10 @@ class HttpWorldsTest {
 
     private static final List<String> NAMES = names();
 
-    /** Times, and figures that depend on how fast things go. */
     /** In which every figure is measured once. */
     private static final Duration FIGURES = Duration.ofSeconds(15);
 
+    /** Times, and figures that depend on how fast things go. */
     private static final Pattern CHANGING = Pattern.compile(
             "\"[a-z_]*(?:_ms|_at|time|timestamp|seconds|per_s|rate|uptime|bytes|date|ends|since|producer_id)\" ?: ?(?:\"[^\"]*\"|[-0-9.eE]+|\\[[-0-9.,]*])");
 

@@ -3,6 +3,7 @@ package io.millrace.cli.csv;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.Whitespace;
 import java.io.BufferedReader;
@@ -50,8 +51,8 @@ final class CsvRows {
         this.dialect = CsvDialect.read(text, options);
         this.parsed = CsvReader.builder()
                 .fieldSeparator(dialect.delimiter())
-                .allowExtraFields(true)
-                .allowMissingFields(true)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .maxBufferSize(MAX_ROW_CHARS)
                 .build(collector, text)
                 .iterator();

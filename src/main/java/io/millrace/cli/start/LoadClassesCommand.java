@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 /**
  * Loads the classes of a standalone and a clustered broker by starting both kinds in this JVM, for {@code
  * bin/share-classes}. It also runs common commands, which load the classes that serve a broker's first requests. A JVM
- * with {@code -XX:ArchiveClassesAtExit} then writes them all to one CDS archive. The brokers stop with the process.
+ * with {@code -XX:AOTCacheOutput} then writes them all to one CDS archive. The brokers stop with the process.
  *
- * <p>Java 25 loads all classes of an archive at startup, so commands have a smaller one. A second JVM writes it, which
+ * <p>The JVM loads all classes of an archive at startup, so commands have a smaller one. A second JVM writes it, which
  * runs only commands, against the standalone broker of the first.
  */
 @Command(

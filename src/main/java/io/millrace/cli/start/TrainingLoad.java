@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Traffic on the main paths, from which Java 25 records method profiles in its AOT cache. A broker that has those profiles need not run
+ * Traffic on the main paths, from which the JVM records method profiles in its AOT cache. A broker that has those profiles need not run
  * its hot methods with instrumentation, which halves their speed, while they wait for C2.
  *
  * <p>Each part has a fixed size, however slow the machine is. A method that got too few calls here would be compiled late in every broker.

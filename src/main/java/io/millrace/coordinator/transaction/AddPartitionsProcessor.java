@@ -99,7 +99,6 @@ final class AddPartitionsProcessor {
                 new AddPartitions.Reply(Collections.nCopies(command.partitions().size(), Optional.empty())));
     }
 
-    /** An upper bound: a topic name is counted once for each of its partitions. */
     /** The record names each topic once. {@code partitions} is sorted by topic. */
     private static int sizeBytes(Collection<TopicPartition> partitions) {
         int sizeBytes = PARTITION_BYTES * partitions.size();

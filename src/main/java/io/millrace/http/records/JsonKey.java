@@ -31,9 +31,6 @@ final class JsonKey {
     /** A key is parsed into a tree. */
     private static final int MAX_ELEMENTS = 100_000;
 
-    /**
-     * Java 17 prints some doubles with more digits than later versions. This writer behaves the same on all of them.
-     */
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();

@@ -24,7 +24,7 @@ final class ThreadIdleRatio {
     }
 
     void addCurrentThread() {
-        threadIds.add(Thread.currentThread().getId());
+        threadIds.add(Thread.currentThread().threadId());
     }
 
     /** Returns a value from 0 to 1, or empty if the JVM cannot measure it. The first one covers the JVM's uptime. */

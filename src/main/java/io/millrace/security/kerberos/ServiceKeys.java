@@ -1,14 +1,15 @@
 package io.millrace.security.kerberos;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import io.millrace.common.text.EmbeddedMessage;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosKey;
@@ -31,17 +32,17 @@ final class ServiceKeys {
         this.keys = List.copyOf(keys);
         Subject subject = new Subject(true, Set.of(), Set.of(), Set.copyOf(keys));
         // A credential without a name accepts tickets for any of the keys, and needs no DNS lookup.
-        PrivilegedExceptionAction<GSSCredential> create = () -> GSSManager.getInstance()
+        Callable<GSSCredential> create = () -> GSSManager.getInstance()
                 .createCredential(
                         null,
                         GSSCredential.INDEFINITE_LIFETIME,
                         new Oid(KERBEROS_MECHANISM),
                         GSSCredential.ACCEPT_ONLY);
         try {
-            this.credential = Subject.doAs(subject, create);
-        } catch (PrivilegedActionException unusable) {
+            this.credential = Subject.callAs(subject, create);
+        } catch (CompletionException unusable) {
             throw new IllegalArgumentException(
-                    EmbeddedMessage.asClause(unusable.getException().getMessage()), unusable);
+                    EmbeddedMessage.asClause(requireNonNull(unusable.getCause()).getMessage()), unusable);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.millrace.security.kerberos;
 
+import static java.util.Objects.requireNonNull;
+
 import io.millrace.security.login.JaasModule;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -68,7 +70,7 @@ public final class TicketProbe {
     }
 
     private static Optional<String> requestTicket(Subject subject, String service, String host) {
-        PrivilegedExceptionAction<byte[]> request = () -> {
+        Callable<byte[]> request = () -> {
             SaslClient client = Sasl.createSaslClient(
                     new String[] {KerberosAcceptor.MECHANISM}, null, service, host, Map.of(), null);
             try {
@@ -78,10 +80,10 @@ public final class TicketProbe {
             }
         };
         try {
-            Subject.doAs(subject, request);
+            Subject.callAs(subject, request);
             return Optional.empty();
-        } catch (PrivilegedActionException denied) {
-            return KerberosClientErrors.explain(denied.getException())
+        } catch (CompletionException denied) {
+            return KerberosClientErrors.explain(requireNonNull(denied.getCause()))
                     .map(reason -> reason + " The ticket was requested for " + service + "/" + host + ".");
         }
     }
