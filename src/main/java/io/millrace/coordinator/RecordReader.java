@@ -105,7 +105,7 @@ public final class RecordReader {
 
     /** Ends a structure; tagged fields are skipped. */
     public void end() {
-        endEachTagged(unused -> {});
+        endEachTagged(_ -> {});
     }
 
     /** Ends a structure, reading tagged field 0 and skipping the others. */

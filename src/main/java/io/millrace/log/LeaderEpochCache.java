@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Modified by the partition's owner. Any thread may read, because each change publishes a new immutable array.
  * Epochs and start offsets both increase.
  */
+@SuppressWarnings("ReferenceEquality") // An unchanged array is returned as it is.
 public final class LeaderEpochCache {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderEpochCache.class);
 

@@ -126,7 +126,7 @@ public record ClusterImage(
 
     /** Returns this image without the topics that the caller is not authorized to see. */
     public ClusterImage visibleTo(Access access) {
-        return access == Access.ALLOW_ALL
+        return Access.ALLOW_ALL.equals(access)
                 ? this
                 : new ClusterImage(
                         clusterId,

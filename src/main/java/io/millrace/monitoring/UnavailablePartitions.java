@@ -26,8 +26,7 @@ public final class UnavailablePartitions {
         for (TopicRegistration topic : image.topicsByName().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
                 if (!partition.hasLeader() || quorum.unreachable().contains(partition.leader())) {
-                    byTopic.computeIfAbsent(topic.name(), unused -> new BitSet())
-                            .set(partition.partition());
+                    byTopic.computeIfAbsent(topic.name(), _ -> new BitSet()).set(partition.partition());
                 }
             }
         }

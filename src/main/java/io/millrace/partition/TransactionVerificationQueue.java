@@ -161,7 +161,7 @@ final class TransactionVerificationQueue {
     /** Removes and returns all waiting appends. In-flight results will be ignored. */
     List<QueuedAppend> clear() {
         if (waiting.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<QueuedAppend> all = new ArrayList<>();
         waiting.values().forEach(queue -> all.addAll(queue.appends));

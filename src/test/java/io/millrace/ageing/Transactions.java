@@ -93,7 +93,7 @@ final class Transactions implements AutoCloseable {
 
     private void write(KafkaProducer<String, String> producer, String value) {
         producer.beginTransaction();
-        var unused = producer.send(
+        var _ = producer.send(
                 new ProducerRecord<>(PARTITION.topic(), 0, cluster.clock().nowMs(), "key", value));
         producer.flush();
     }

@@ -82,7 +82,7 @@ public final class CompilerAges {
         try (KafkaProducer<byte[], byte[]> producer =
                 Clients.bytesProducer(node.bootstrap(), Map.of("batch.size", 65_536, "linger.ms", 5))) {
             for (long record = 0; record < records; record++) {
-                var unused = producer.send(new ProducerRecord<>(TOPIC, (int) (record % PARTITIONS), null, value));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, (int) (record % PARTITIONS), null, value));
             }
         }
         double wrote = (System.nanoTime() - beganNanos) / 1e9;

@@ -56,16 +56,14 @@ final class Facts {
     }
 
     private static String typeOf(@Nullable Object value) {
-        if (value == null) {
-            return "null";
-        } else if (value instanceof Number) {
-            return value instanceof Double ? "number" : "integer";
-        } else if (value instanceof String) {
-            return "string";
-        } else if (value instanceof Boolean) {
-            return "boolean";
-        }
-        return value instanceof JsonArray ? "array" : "object";
+        return switch (value) {
+            case Double _ -> "number";
+            case Number _ -> "integer";
+            case String _ -> "string";
+            case Boolean _ -> "boolean";
+            case null -> "null";
+            default -> value instanceof JsonArray ? "array" : "object";
+        };
     }
 
     /** Returns the facts that {@code actual} lacks. A field that was null must be present, with any type. */

@@ -27,11 +27,15 @@ class ReplayTest {
     /** Records the release on the class path. The argument is a directory. */
     public static void main(String[] args) throws Exception {
         System.setProperty(Script.RECORD_PROPERTY, "true");
-        new ReplayTest().callsOfThePreviousReleaseStillWork(Path.of(args[0]));
+        new ReplayTest().replay(Path.of(args[0]));
     }
 
     @Test
     void callsOfThePreviousReleaseStillWork(@TempDir Path dir) throws Exception {
+        replay(dir);
+    }
+
+    private void replay(Path dir) throws Exception {
         List<String> differences = new ArrayList<>();
 
         for (String file : FILES) {

@@ -21,11 +21,11 @@ final class Coverage {
             }
         });
         String name = (step.operation() + " " + step.argument("request")).strip();
-        Map<String, Integer> counts = outcomes.computeIfAbsent(name, unused -> new TreeMap<>());
+        Map<String, Integer> counts = outcomes.computeIfAbsent(name, _ -> new TreeMap<>());
         (errors.isEmpty() ? Set.of("NONE") : errors).forEach(error -> counts.merge(error, 1, Integer::sum));
         used.forEach(allowance -> allowances.merge(allowance.row(), 1, Integer::sum));
         if (step.operation().endsWith("-config") && !step.argument("key").isEmpty()) {
-            keys.computeIfAbsent(step.operation(), unused -> new TreeSet<>()).add(step.argument("key"));
+            keys.computeIfAbsent(step.operation(), _ -> new TreeSet<>()).add(step.argument("key"));
         }
     }
 

@@ -23,7 +23,6 @@ final class LargeOperations {
     static final int MAX_RANGES = 2_000;
 
     private static final Pattern TOPIC_ID = Pattern.compile("id\\(([^)]*)\\)");
-    private static final String MEMBER = "groupId:'@queue%1$s',memberId:'AAAAAAAAAAAAAAAAAAAAAw'";
     private static final String PARTITION =
             "topics:[{topicId:id(@queue%1$s),partitions:[{acknowledgementBatches:[%2$s]}]}]";
 
@@ -85,7 +84,7 @@ final class LargeOperations {
                 size,
                 "{acks:-1,timeoutMs:60000,topicData:[{topicId:id(@queue%1$s),partitionData:[{records:%1$s}]}]}"
                         .formatted(size));
-        String member = MEMBER.formatted(size);
+        String member = "groupId:'@queue%1$s',memberId:'AAAAAAAAAAAAAAAAAAAAAw'".formatted(size);
         String join = "{" + member + ",subscribedTopicNames:['" + queue + "']}";
         Session.poll(
                 "the member has its partition",

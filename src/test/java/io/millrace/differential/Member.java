@@ -15,7 +15,7 @@ final class Member {
     List<TopicPartitions> assigned = List.of();
 
     static Member of(Session session, String name) {
-        return session.members.computeIfAbsent(name, unused -> new Member());
+        return session.members.computeIfAbsent(name, _ -> new Member());
     }
 
     static Member of(Session session, Step step) {

@@ -32,7 +32,7 @@ final class Producer {
     short epoch = -1;
 
     static Producer of(Session session, String name) {
-        return session.producers.computeIfAbsent(name, unused -> new Producer());
+        return session.producers.computeIfAbsent(name, _ -> new Producer());
     }
 
     /** Continues with this ID and epoch. Sequence numbers restart if either has changed. */
@@ -79,6 +79,6 @@ final class Producer {
     }
 
     List<Sent> sent(String topic, int partition) {
-        return sentByPartition.computeIfAbsent(topic + partition, unused -> new ArrayList<>());
+        return sentByPartition.computeIfAbsent(topic + partition, _ -> new ArrayList<>());
     }
 }

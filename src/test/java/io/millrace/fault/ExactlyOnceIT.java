@@ -87,7 +87,7 @@ class ExactlyOnceIT {
     private static void fill(String bootstrap, String topic) {
         try (KafkaProducer<String, String> producer = Clients.producer(bootstrap, Map.of())) {
             for (String value : inputs()) {
-                var unused = producer.send(new ProducerRecord<>(topic, value, value));
+                var _ = producer.send(new ProducerRecord<>(topic, value, value));
             }
         }
     }

@@ -85,7 +85,7 @@ final class FlippedBits {
     private static List<WalFrame> framesOf(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         if (bytes.limit() < WAL_PAGE_BYTES || bytes.getLong(0) == 0) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<WalFrame> frames = new ArrayList<>(List.of(new WalFrame(file, 0, WAL_HEADER_BYTES, false)));
         for (int at = WAL_PAGE_BYTES; isFrame(bytes, at); ) {

@@ -89,7 +89,7 @@ class HangingDiskIT {
         disks.get(TWO_DISKS).freeze();
         try (Admin admin = Clients.admin(cluster.bootstrap());
                 KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), PATIENT)) {
-            var unused = admin.createTopics(List.of(ledBy(TWO_DISKS, topic)));
+            var _ = admin.createTopics(List.of(ledBy(TWO_DISKS, topic)));
             writeToAll(producer, topic);
 
             Await.until("others lead", () -> !leaders(topic).contains(TWO_DISKS));

@@ -18,7 +18,6 @@ import org.apache.kafka.common.TopicPartition;
  * Stateless.
  */
 final class LaggingFollower {
-    private static final String TOPIC = "bulk-%s";
     private static final int PARTITIONS = 3;
     private static final int RECORD_BYTES = 64_000;
 
@@ -27,7 +26,7 @@ final class LaggingFollower {
     static Fault behindBy(int megabytes) {
         String name = "follower %s MB behind".formatted(megabytes);
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(10), (cluster, random) -> {
-            String topic = TOPIC.formatted(random.nextInt(Integer.MAX_VALUE));
+            String topic = "bulk-%s".formatted(random.nextInt(Integer.MAX_VALUE));
             create(cluster, topic);
             int away = cluster.replicasOf(new TopicPartition(topic, 0)).get(random.nextInt(cluster.replicas()));
             cluster.node(away).kill();

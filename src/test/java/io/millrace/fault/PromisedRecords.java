@@ -52,7 +52,7 @@ final class PromisedRecords implements AutoCloseable {
             int partition = number % histories.size();
             PartitionHistory history = histories.get(partition);
             long sequence = history.nextSequence();
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>(topic, partition, null, sequence + FILLER), (metadata, failure) -> {
                         if (failure == null) {
                             history.acknowledged().add(sequence, metadata.offset(), now.getAsLong());

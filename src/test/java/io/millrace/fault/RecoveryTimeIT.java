@@ -65,7 +65,7 @@ class RecoveryTimeIT {
         KafkaProducer<byte[], byte[]> producer = session.bytesProducer(Map.of("batch.size", 64_000, "linger.ms", 5));
         byte[] value = new byte[RECORD_BYTES];
         return Repeated.start("load", () -> producer.close(Duration.ZERO), round -> {
-            var unused = producer.send(new ProducerRecord<>(topic, value));
+            var _ = producer.send(new ProducerRecord<>(topic, value));
         });
     }
 

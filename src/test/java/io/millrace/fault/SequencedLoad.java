@@ -95,7 +95,7 @@ public final class SequencedLoad implements AutoCloseable {
         long sequence = next[partition.partition()]++;
         var record =
                 new ProducerRecord<String, String>(partition.topic(), partition.partition(), null, sequence + filler);
-        var unused = producer.send(record, (metadata, failure) -> {
+        var _ = producer.send(record, (metadata, failure) -> {
             outstanding.release();
             if (failure != null) {
                 fault("%s: record %s failed: %s".formatted(partition, sequence, failure));

@@ -163,7 +163,7 @@ public final class WatchedLoad implements AutoCloseable {
         var record = new ProducerRecord<String, String>(
                 partitions.get(partition).topic(), partition, null, sequence + filler);
         int process = forOthers == null ? 0 : forOthers.send(partition, sequence);
-        var unused = producer.send(record, (metadata, failure) -> {
+        var _ = producer.send(record, (metadata, failure) -> {
             room.get(partition).release();
             if (failure != null) {
                 if (forOthers != null) {

@@ -174,7 +174,7 @@ final class WatchedTransactions implements AutoCloseable {
         config.put("linger.ms", INPUT_LINGER_MS);
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), config)) {
             for (long number = 0; !stopping; number++) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(INPUT, (int) (number % PARTITIONS), Long.toString(number), ""));
                 LockSupport.parkNanos(INPUT_INTERVAL_NANOS);
             }

@@ -112,7 +112,7 @@ class FollowerReadIT {
 
     private static void send(KafkaProducer<String, String> producer, int from, int to) throws Exception {
         for (String value : values(from, to)) {
-            var unused = producer.send(new ProducerRecord<>(TOPIC, 0, null, value));
+            var _ = producer.send(new ProducerRecord<>(TOPIC, 0, null, value));
         }
         producer.flush(); // What did not get there is missed by the reader.
     }

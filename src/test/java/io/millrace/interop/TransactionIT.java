@@ -126,7 +126,7 @@ class TransactionIT {
         KafkaProducer<String, String> slow = producer(session, id, 1_000);
         slow.beginTransaction();
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            var unused = slow.send(new ProducerRecord<>(topic, partition, "k", "slow"));
+            var _ = slow.send(new ProducerRecord<>(topic, partition, "k", "slow"));
         }
         slow.flush(); // On a slow machine the last of them come too late, which is as good.
         KafkaProducer<String, String> other = producer(session, newId(), 60_000);

@@ -79,7 +79,7 @@ final class RandomTopics implements AutoCloseable {
             for (int count = 2 + random.nextInt(12); count > 0; count--) {
                 int hours = random.nextInt(6) == 0 ? MAX_AGE_HOURS : oldestHours - step * 10 - random.nextInt(10);
                 long timestampMs = System.currentTimeMillis() - hours * HOUR_MS - HOUR_MS / 2;
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         topic, count % PARTITIONS, timestampMs, "k" + random.nextInt(12), "{\"card\":\"secret\"}"));
             }
             producer.flush();

@@ -147,7 +147,7 @@ final class TopicActions {
         Integer node = context.machine().id;
         context.withPartition((topic, partition) -> {
             List<Integer> target = new ArrayList<>(partition.targetReplicas());
-            if (!target.remove(node)) {
+            if (!target.remove(/* element */ node)) {
                 target.add(context.random().nextInt(target.size() + 1), node);
             }
             reassign(context, topic, partition, Optional.of(target));

@@ -138,7 +138,7 @@ public final class ExactlyOncePipeline implements AutoCloseable {
             witness.begins();
             at(Step.BEGUN, when, fault);
             for (ConsumerRecord<String, String> record : records) {
-                var unused = producer.send(new ProducerRecord<>(output, record.key(), witness.copy(record)));
+                var _ = producer.send(new ProducerRecord<>(output, record.key(), witness.copy(record)));
             }
             at(Step.SENT, when, fault);
             producer.sendOffsetsToTransaction(positions(), consumer.groupMetadata());

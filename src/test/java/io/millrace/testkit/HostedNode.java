@@ -1,5 +1,7 @@
 package io.millrace.testkit;
 
+import static java.util.Objects.requireNonNull;
+
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
@@ -172,7 +174,7 @@ public final class HostedNode implements AutoCloseable {
 
     public void deleteTopic(String name) {
         ClusterImage previous = image;
-        TopicId id = topics.remove(name).id();
+        TopicId id = requireNonNull(topics.remove(name)).id();
         image = new ClusterState(previous, 0, 0, ImportedKafkaMetadata.NONE, 0)
                 .apply(List.of(new MetadataChange.TopicDeleted(id, List.of(NODE_ID))))
                 .image();

@@ -100,7 +100,7 @@ public record Orders(String bootstrap, Topics topics) {
             for (int paid = 0; paid < count; paid += EACH_PAID) {
                 long apartMs = Math.abs(BEGIN_MS + paid * MINUTE_MS + HOUR_MS / 2 - atMs);
                 if (apartMs <= HOUR_MS && customer(paid).equals(customer(order))) {
-                    expected.computeIfAbsent("paid:" + customer(order), unused -> new ArrayList<>())
+                    expected.computeIfAbsent("paid:" + customer(order), _ -> new ArrayList<>())
                             .add(item(order) + "/payment" + paid);
                 }
             }
@@ -131,7 +131,7 @@ public record Orders(String bootstrap, Topics topics) {
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
-                    List<String> values = results.computeIfAbsent(record.key(), unused -> new ArrayList<>());
+                    List<String> values = results.computeIfAbsent(record.key(), _ -> new ArrayList<>());
                     if (!record.key().startsWith("paid:")) {
                         values.clear();
                     }

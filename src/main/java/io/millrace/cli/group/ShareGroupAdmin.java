@@ -90,7 +90,7 @@ final class ShareGroupAdmin {
                     if (position != null && position.startOffset() >= 0) {
                         starts.put(partition, new OffsetAndMetadata(position.startOffset()));
                         position.lag()
-                                .ifPresent(lag -> lags.computeIfAbsent(groupId, unused -> new HashMap<>())
+                                .ifPresent(lag -> lags.computeIfAbsent(groupId, _ -> new HashMap<>())
                                         .put(partition, lag));
                     }
                 });

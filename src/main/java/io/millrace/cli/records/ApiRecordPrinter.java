@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Prints the record format of {@code /api/v1}, which {@link ApiRecordParser} reads back. The format has no transaction
  * state, so it is only for committed records. Not thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // The decoder returns the same array for what it does not decode.
 final class ApiRecordPrinter implements RecordPrinter {
     private final ApiRecordFormat format;
     private final OutputStream out;

@@ -38,8 +38,10 @@ final class TrainingLoad {
     private static final String ORDER_SCHEMA = """
             {"type":"record","name":"Order","fields":[{"name":"total","type":"double"}]}""";
 
+    @SuppressWarnings("InlineFormatString")
     private static final String ORDER = """
             {"value":{"order":%s,"paid":%s,"total":%s,"note":null,"items":[{"sku":"A-1"}],"delivery_address":"%s"}}""";
+
     private static final List<String> FILTERS = List.of(
             "value.delivery_address == 'High Street 2' && value.total >= 124", "value.order < 2 || value.note != null");
 

@@ -125,7 +125,7 @@ final class BrokerDependents {
             if (!found.unresponsiveBrokers().isEmpty()) {
                 lines.add("Brokers " + found.unresponsiveBrokers() + " did not count their records.");
             }
-            return lines;
+            return List.copyOf(lines);
         } catch (CommandFailure | ExecutionException unavailable) {
             return List.of("The records were not counted. "
                     + (address.isPresent() ? unavailable.getMessage() : "To count them, specify --http."));

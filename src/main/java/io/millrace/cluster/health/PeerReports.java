@@ -60,7 +60,7 @@ public final class PeerReports {
      */
     public List<Integer> startChecks(boolean all) {
         if (peers.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         lastChecked = Objects.requireNonNullElse(peers.higherKey(lastChecked), peers.firstKey());
         boolean suspicious = all

@@ -107,7 +107,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         return copy;
     }
 
-    @SuppressWarnings("unchecked") // as in get
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // as in get
     private static <E> void compare(Object[] before, Object[] after, int shift, Consumer<E> changed) {
         for (int slot = 0; slot < after.length; slot++) {
             if (before[slot] == after[slot]) {

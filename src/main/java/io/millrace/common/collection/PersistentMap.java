@@ -146,6 +146,7 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         compare(before.root, root, (key, value) -> {}, put);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void compare(
             @Nullable Object before, @Nullable Object after, BiConsumer<K, V> removed, BiConsumer<K, V> added) {
         if (before == after) {

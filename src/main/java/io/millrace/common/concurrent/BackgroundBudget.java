@@ -36,7 +36,7 @@ public final class BackgroundBudget implements MetricsSource {
 
     /** Returns the budget of a directory of {@code log.dirs}. */
     public Disk disk(Path logDirectory) {
-        return disks.computeIfAbsent(logDirectory, unused -> new Disk());
+        return disks.computeIfAbsent(logDirectory, _ -> new Disk());
     }
 
     /** Returns a pacer for a task that uses a file at any depth of a log directory. For other files, only CPU time is limited. */

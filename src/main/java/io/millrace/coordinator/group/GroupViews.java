@@ -195,7 +195,7 @@ final class GroupViews {
                             .filter(known -> task.partition() < known.partitionCount())
                             .isPresent())
                     .forEach(topic -> partitions
-                            .computeIfAbsent(topic, unused -> new ArrayList<>())
+                            .computeIfAbsent(topic, _ -> new ArrayList<>())
                             .add(task.partition()));
         }
         return partitions;

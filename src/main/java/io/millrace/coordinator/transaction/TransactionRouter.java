@@ -35,14 +35,12 @@ final class TransactionRouter implements TransactionCommandHandler {
     }
 
     void onTimer(TransactionTimer timer, DecisionBuilder<TransactionEvent> decisionBuilder) {
-        if (timer instanceof TransactionTimer.Timeout timeout) {
-            timeouts.onTimeout(timeout.transactionalId(), decisionBuilder);
-        } else if (timer instanceof TransactionTimer.DeferTimeout patience) {
-            deferredCommands.onTimeout(patience.transactionalId(), decisionBuilder);
-        } else if (timer instanceof TransactionTimer.SpillRetry) {
-            memory.retry();
-        } else {
-            expiry.run(decisionBuilder);
+        switch (timer) {
+            case TransactionTimer.Timeout timeout -> timeouts.onTimeout(timeout.transactionalId(), decisionBuilder);
+            case TransactionTimer.DeferTimeout patience ->
+                deferredCommands.onTimeout(patience.transactionalId(), decisionBuilder);
+            case TransactionTimer.SpillRetry _ -> memory.retry();
+            default -> expiry.run(decisionBuilder);
         }
         deferredCommands.dispatchReleased(this, decisionBuilder);
     }

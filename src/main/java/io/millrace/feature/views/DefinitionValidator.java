@@ -103,8 +103,7 @@ final class DefinitionValidator implements ViewValidator {
 
     private <T> Future<T> enqueue(Supplier<Future<T>> check) {
         Promise<T> result = Promise.promise();
-        owner.runOnContext(
-                unused -> last = last.transform(previous -> check.get()).onComplete(result));
+        owner.runOnContext(_ -> last = last.transform(previous -> check.get()).onComplete(result));
         return runtime.onCallerContext(result.future());
     }
 

@@ -85,7 +85,7 @@ final class FilterScheduler {
     /** Like {@link #run(Queue, Callable)}, but a task changes the lane of its view only if its result is typical. */
     <T> Future<T> run(Queue queue, Callable<T> work, Predicate<T> isTypical) {
         Promise<T> result = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        owner.runOnContext(unused -> {
+        owner.runOnContext(_ -> {
             queue.tasks.add(new Task<>(work, isTypical, result));
             if (!queue.scheduled) {
                 schedule(queue);

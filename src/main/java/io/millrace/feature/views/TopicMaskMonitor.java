@@ -57,7 +57,7 @@ final class TopicMaskMonitor implements ImageListener, AlertSource {
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
-        owner.runOnContext(unused -> {
+        owner.runOnContext(_ -> {
             delta.deletedTopics().forEach(topic -> forget(topic.id()));
             delta.changedTopics().forEach(topic -> update(topic.current()));
         });
@@ -97,7 +97,7 @@ final class TopicMaskMonitor implements ImageListener, AlertSource {
 
     /** Starts the check that has been due the longest, unless one is running. */
     void checkNext() {
-        owner.runOnContext(unused -> startCheck());
+        owner.runOnContext(_ -> startCheck());
     }
 
     private void startCheck() {
@@ -109,7 +109,7 @@ final class TopicMaskMonitor implements ImageListener, AlertSource {
         isChecking = true;
         validator
                 .compose(ready -> ready.findFields(mask.topic(), mask.unconfirmed()))
-                .onComplete(result -> owner.runOnContext(unused -> onChecked(mask, result)));
+                .onComplete(result -> owner.runOnContext(_ -> onChecked(mask, result)));
     }
 
     private void onChecked(Mask mask, AsyncResult<List<MaskedFieldCheck>> result) {

@@ -115,7 +115,7 @@ final class ViewFetch {
                 respond(outcomes);
             } else {
                 // Through the event loop, because a round that only skips a known gap completes synchronously.
-                runtime.vertx().getOrCreateContext().runOnContext(unused -> readLogs());
+                runtime.vertx().getOrCreateContext().runOnContext(_ -> readLogs());
             }
         });
     }

@@ -111,7 +111,7 @@ final class ViewFetchService implements ViewReader {
                     List.of(read),
                     Optional.empty(),
                     FetchPurpose.VIEW);
-            context.runOnContext(unused -> fetch(command).onComplete(ended -> lookaheads.remove(read)));
+            context.runOnContext(_ -> fetch(command).onComplete(ended -> lookaheads.remove(read)));
         }
     }
 }

@@ -60,7 +60,7 @@ public final class HttpAccess {
         }
         String principal = caller.principal();
         Access access = authorizer.of(caller);
-        if (access == Access.ALLOW_ALL || open.contains(endpoint.path())) {
+        if (Access.ALLOW_ALL.equals(access) || open.contains(endpoint.path())) {
             return Optional.empty();
         }
         return endpoint.needs().of(path, query).stream()

@@ -80,7 +80,7 @@ final class PeerHistoryCache {
     Future<BrokerHistory> of(HistoryQuery query, BrokerHistory empty) {
         return nodes.query(KEPT_HERE, query)
                 .map(found -> found.results().stream()
-                        .max(Comparator.comparing(PeerHistoryCache::endMs))
+                        .max(Comparator.comparingLong(PeerHistoryCache::endMs))
                         .orElse(empty));
     }
 

@@ -33,6 +33,7 @@ record ConsoleFile(String mediaType, Buffer content, Buffer gzipped, String enti
         return new ConsoleFile(mediaType, plain, gzipped, '"' + Fingerprint.of(content) + '"');
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean compresses() {
         return gzipped != content;
     }

@@ -23,7 +23,7 @@ public interface PayloadCodec {
 
     /** Returns a codec that uses only the schemas that a caller may see. */
     default PayloadCodec visibleTo(CallerPermissions caller) {
-        return caller.access() == Access.ALLOW_ALL ? this : restrictedTo(caller::canSeeTopic);
+        return Access.ALLOW_ALL.equals(caller.access()) ? this : restrictedTo(caller::canSeeTopic);
     }
 
     /** Returns a codec that reports a failure while schemas cannot be looked up, instead of treating them as missing. */

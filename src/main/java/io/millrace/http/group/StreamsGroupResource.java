@@ -70,7 +70,7 @@ public final class StreamsGroupResource {
         Map<String, List<Member>> byInstance = new TreeMap<>();
         group.members()
                 .forEach(member -> byInstance
-                        .computeIfAbsent(member.spec().processId(), unused -> new ArrayList<>())
+                        .computeIfAbsent(member.spec().processId(), _ -> new ArrayList<>())
                         .add(member(member, ends)));
         boolean seesAll = group.topology().stream()
                 .flatMap(topology -> topology.topics().stream())

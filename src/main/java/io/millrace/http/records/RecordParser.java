@@ -209,7 +209,7 @@ public final class RecordParser {
 
     private static List<RecordHeader> headers(JsonParser parser, long firstLine) throws IOException {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
-            return List.of();
+            return new ArrayList<>();
         }
         expect(parser, parser.currentToken(), JsonToken.START_ARRAY, "headers", firstLine);
         List<RecordHeader> headers = new ArrayList<>();

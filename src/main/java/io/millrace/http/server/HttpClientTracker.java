@@ -111,7 +111,7 @@ final class HttpClientTracker {
         void start() {
             Context eventLoop = vertx.getOrCreateContext();
             timer = vertx.setPeriodic(SAMPLE_INTERVAL_MS, tick -> sample());
-            context.addBodyEndHandler(ended -> eventLoop.runOnContext(unused -> sample()));
+            context.addBodyEndHandler(ended -> eventLoop.runOnContext(_ -> sample()));
         }
 
         private void sample() {

@@ -6,6 +6,7 @@ import io.millrace.security.access.Caller;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.Roles;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ final class AclImpactChecks {
     /** Returns all principals that an ACL's principal matches. */
     private Set<String> named(String principal) {
         if (principal.equals(AclEntry.WILDCARD_PRINCIPAL)) {
-            return principals;
+            return Collections.unmodifiableSet(principals);
         }
         if (!Roles.isRole(principal)) {
             return Set.of(principal);
@@ -83,7 +84,7 @@ final class AclImpactChecks {
                 }
             }
         }
-        return members;
+        return Collections.unmodifiableSet(members);
     }
 
     private void addCoveredChecks(AclEntry denial, Set<String> denied) {

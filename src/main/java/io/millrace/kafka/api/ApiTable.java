@@ -112,7 +112,7 @@ public final class ApiTable {
 
         /** Authorizes a decoded request and passes it to the handler. */
         public Future<? extends ApiMessage> handle(RequestContext context, ApiMessage request) {
-            if (context.access() != Access.ALLOW_ALL) {
+            if (!Access.ALLOW_ALL.equals(context.access())) {
                 Optional<RequestDeniedException> missing = requiredPermission.authorizationError(context, request);
                 if (missing.isPresent()) {
                     return Future.failedFuture(missing.get());

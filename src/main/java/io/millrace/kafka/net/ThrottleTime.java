@@ -23,6 +23,7 @@ final class ThrottleTime {
 
     private ThrottleTime() {}
 
+    @SuppressWarnings("ReferenceEquality")
     static void set(ApiMessage response, int waitMs) {
         Optional<MethodHandle> setter = SETTERS.get(response.getClass());
         if (setter.isPresent()) {

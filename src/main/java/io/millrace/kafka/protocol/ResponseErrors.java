@@ -29,31 +29,35 @@ public final class ResponseErrors {
     /** Reports errors with their counts. An error may be reported more than once. */
     public static void count(ApiMessage response, short version, ObjIntConsumer<Errors> counter) {
         // The hot paths avoid the map that Kafka's classes allocate.
-        if (response instanceof ProduceResponseData produce) {
-            for (var topic : produce.responses()) {
-                for (var partition : topic.partitionResponses()) {
-                    counter.accept(Errors.forCode(partition.errorCode()), 1);
+        switch (response) {
+            case ProduceResponseData produce -> {
+                for (var topic : produce.responses()) {
+                    for (var partition : topic.partitionResponses()) {
+                        counter.accept(Errors.forCode(partition.errorCode()), 1);
+                    }
                 }
             }
-        } else if (response instanceof FetchResponseData fetch) {
-            counter.accept(Errors.forCode(fetch.errorCode()), 1);
-            for (var topic : fetch.responses()) {
-                for (var partition : topic.partitions()) {
-                    counter.accept(Errors.forCode(partition.errorCode()), 1);
+            case FetchResponseData fetch -> {
+                counter.accept(Errors.forCode(fetch.errorCode()), 1);
+                for (var topic : fetch.responses()) {
+                    for (var partition : topic.partitions()) {
+                        counter.accept(Errors.forCode(partition.errorCode()), 1);
+                    }
                 }
             }
-        } else if (response instanceof AlterConfigsResponseData alter) {
-            // Kafka's class throws if the request named a resource twice.
-            alter.responses().forEach(resource -> counter.accept(Errors.forCode(resource.errorCode()), 1));
-        } else if (response instanceof AddPartitionsToTxnResponseData added) {
-            // Kafka's class takes quadratic time if topic names collide.
-            if (added.resultsByTopicV3AndBelow().isEmpty()) {
-                counter.accept(Errors.forCode(added.errorCode()), 1);
+            case AlterConfigsResponseData alter ->
+                // Kafka's class throws if the request named a resource twice.
+                alter.responses().forEach(resource -> counter.accept(Errors.forCode(resource.errorCode()), 1));
+            case AddPartitionsToTxnResponseData added -> {
+                // Kafka's class takes quadratic time if topic names collide.
+                if (added.resultsByTopicV3AndBelow().isEmpty()) {
+                    counter.accept(Errors.forCode(added.errorCode()), 1);
+                }
+                countPartitions(added.resultsByTopicV3AndBelow(), counter);
+                added.resultsByTransaction()
+                        .forEach(transaction -> countPartitions(transaction.topicResults(), counter));
             }
-            countPartitions(added.resultsByTopicV3AndBelow(), counter);
-            added.resultsByTransaction().forEach(transaction -> countPartitions(transaction.topicResults(), counter));
-        } else {
-            wrap(response, version).errorCounts().forEach(counter::accept);
+            default -> wrap(response, version).errorCounts().forEach(counter::accept);
         }
     }
 

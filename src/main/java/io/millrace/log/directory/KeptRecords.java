@@ -20,7 +20,7 @@ final class KeptRecords {
         KeptLog log = entry.log();
         ByteBuffer window = ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW_BYTES);
         RecordCounter counter = new RecordCounter(log.startOffset(), log.endOffset(), Long.MAX_VALUE, budgetBytes);
-        RecordAmount amount = counter.count(entry.directory(), unused -> {
+        RecordAmount amount = counter.count(entry.directory(), _ -> {
             for (Path segment : LogFiles.segmentsFrom(entry.directory(), log.startOffset())) {
                 if (counter.needsMore()) {
                     add(counter, new SegmentFile(opener, segment, (int) Files.size(segment)), window);

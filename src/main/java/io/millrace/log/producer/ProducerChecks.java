@@ -34,7 +34,7 @@ final class ProducerChecks {
         ProducerVerdict verdict =
                 state == null ? ProducerVerdict.ACCEPTED : validateRecords(batch, state, origin, restore);
         boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
-        if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
+        if (verdict instanceof ProducerVerdict.Accepted && begins && origin == AppendOrigin.CLIENT) {
             return rejected(
                     OperationError.Reason.INVALID_TXN_STATE,
                     "producer %d (epoch %d) has no ongoing transaction that includes %s",

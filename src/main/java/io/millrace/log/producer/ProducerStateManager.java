@@ -88,7 +88,7 @@ public final class ProducerStateManager {
         ProducerVerdict verdict = checks.validate(batch, state, origin, restorePoint);
         boolean begins =
                 origin.isFromProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
-        if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
+        if (verdict instanceof ProducerVerdict.Accepted && begins && !memory.admitsTransaction()) {
             return new ProducerVerdict.Rejected(new OperationError(
                     OperationError.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
         }

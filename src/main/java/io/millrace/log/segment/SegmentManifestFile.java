@@ -46,11 +46,11 @@ public record SegmentManifestFile(Path directory, TopicId topicId, int partition
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path()));
         if (bytes.limit() < HEADER_BYTES || bytes.getInt() != checksum(bytes) || bytes.getInt() != VERSION) {
             LOG.info("Ignoring {}, which is incomplete or has another version", path());
-            return List.of();
+            return new ArrayList<>();
         }
         if (!new TopicId(bytes.getLong(), bytes.getLong()).equals(topicId) || bytes.getInt() != partition) {
             LOG.info("Ignoring {}, which was written for another topic ID or partition", path());
-            return List.of();
+            return new ArrayList<>();
         }
         List<SegmentSummary> entries = new ArrayList<>();
         while (bytes.hasRemaining()) {

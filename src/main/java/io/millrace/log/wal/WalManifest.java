@@ -91,7 +91,7 @@ final class WalManifest {
         try {
             bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         } catch (NoSuchFileException absent) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Entry> entries = new ArrayList<>();
         if (bytes.limit() >= HEADER_BYTES

@@ -143,7 +143,7 @@ final class ReassignmentDecisions {
         // matter.
         for (Integer abandoned : without(partition.adding(), target)) {
             if (partition.hasLeader() && !partition.isEligible(abandoned)) {
-                removing.remove(abandoned);
+                removing.remove(/* element */ abandoned);
             } else {
                 adding.add(abandoned);
             }

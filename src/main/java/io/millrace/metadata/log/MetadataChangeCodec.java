@@ -65,66 +65,81 @@ final class MetadataChangeCodec {
     }
 
     private static void writeWithoutElectionState(DataOutput out, MetadataChange change) throws IOException {
-        if (change instanceof ClusterIdSet named) {
-            out.writeByte(CLUSTER_ID_SET);
-            out.writeUTF(named.clusterId());
-        } else if (change instanceof TopicCreated created) {
-            out.writeByte(TOPIC_CREATED_2);
-            TopicRegistration topic = created.topic();
-            Fields.writeTopicId(out, topic.id());
-            out.writeUTF(topic.name());
-            Fields.writeConfigs(out, topic.overrides());
-            Fields.writeList(out, topic.partitions(), Fields::writePartition);
-        } else if (change instanceof PartitionsAdded added) {
-            out.writeByte(PARTITIONS_ADDED_2);
-            Fields.writeTopicId(out, added.topicId());
-            Fields.writeList(out, added.partitions(), Fields::writePartition);
-        } else if (change instanceof PartitionChanged changed) {
-            out.writeByte(PARTITION_CHANGED_2);
-            Fields.writeTopicId(out, changed.topicId());
-            Fields.writePartition(out, changed.partition());
-        } else if (change instanceof TopicDeleted deleted) {
-            out.writeByte(TOPIC_DELETED_2);
-            Fields.writeTopicId(out, deleted.topicId());
-            Fields.writeList(out, deleted.holders(), DataOutput::writeInt);
-        } else if (change instanceof DeletedTopicCleared cleared) {
-            out.writeByte(DELETED_TOPIC_CLEARED);
-            Fields.writeTopicId(out, cleared.topicId());
-            out.writeInt(cleared.nodeId());
-        } else if (change instanceof DeletedTopicForgotten forgotten) {
-            out.writeByte(DELETED_TOPIC_FORGOTTEN);
-            Fields.writeTopicId(out, forgotten.topicId());
-        } else if (change instanceof TopicConfigChanged config) {
-            out.writeByte(TOPIC_CONFIG_CHANGED);
-            Fields.writeTopicId(out, config.topicId());
-            Fields.writeConfigs(out, config.overrides());
-        } else if (change instanceof BrokerConfigChanged config) {
-            out.writeByte(BROKER_CONFIG_CHANGED);
-            out.writeInt(config.nodeId());
-            Fields.writeConfigs(out, config.overrides());
-        } else if (change instanceof SessionsRevoked sessions) {
-            out.writeByte(BROKER_CONFIG_CHANGED);
-            out.writeInt(ClusterImage.REVOKED_SESSIONS);
-            Fields.writeConfigs(out, SessionFields.toConfigs(sessions.revoked()));
-        } else if (change instanceof GroupConfigChanged config) {
-            out.writeByte(GROUP_CONFIG_CHANGED);
-            out.writeUTF(config.groupId());
-            Fields.writeConfigs(out, config.overrides());
-        } else if (change instanceof BrokerRegistered registered) {
-            out.writeByte(BROKER_REGISTERED_2);
-            Fields.writeBroker(out, registered.broker());
-        } else if (change instanceof BrokerUnregistered unregistered) {
-            out.writeByte(BROKER_UNREGISTERED);
-            out.writeInt(unregistered.nodeId());
-        } else if (change instanceof ControllerElected elected) {
-            out.writeByte(CONTROLLER_ELECTED);
-            out.writeInt(elected.nodeId());
-            out.writeInt(elected.controllerEpoch());
-        } else if (change instanceof ProducerIdsAllocated claimed) {
-            out.writeByte(PRODUCER_IDS_ALLOCATED);
-            out.writeLong(claimed.nextProducerId());
-        } else {
-            FeatureChangeCodec.write(out, change);
+        switch (change) {
+            case ClusterIdSet named -> {
+                out.writeByte(CLUSTER_ID_SET);
+                out.writeUTF(named.clusterId());
+            }
+            case TopicCreated created -> {
+                out.writeByte(TOPIC_CREATED_2);
+                TopicRegistration topic = created.topic();
+                Fields.writeTopicId(out, topic.id());
+                out.writeUTF(topic.name());
+                Fields.writeConfigs(out, topic.overrides());
+                Fields.writeList(out, topic.partitions(), Fields::writePartition);
+            }
+            case PartitionsAdded added -> {
+                out.writeByte(PARTITIONS_ADDED_2);
+                Fields.writeTopicId(out, added.topicId());
+                Fields.writeList(out, added.partitions(), Fields::writePartition);
+            }
+            case PartitionChanged changed -> {
+                out.writeByte(PARTITION_CHANGED_2);
+                Fields.writeTopicId(out, changed.topicId());
+                Fields.writePartition(out, changed.partition());
+            }
+            case TopicDeleted deleted -> {
+                out.writeByte(TOPIC_DELETED_2);
+                Fields.writeTopicId(out, deleted.topicId());
+                Fields.writeList(out, deleted.holders(), DataOutput::writeInt);
+            }
+            case DeletedTopicCleared cleared -> {
+                out.writeByte(DELETED_TOPIC_CLEARED);
+                Fields.writeTopicId(out, cleared.topicId());
+                out.writeInt(cleared.nodeId());
+            }
+            case DeletedTopicForgotten forgotten -> {
+                out.writeByte(DELETED_TOPIC_FORGOTTEN);
+                Fields.writeTopicId(out, forgotten.topicId());
+            }
+            case TopicConfigChanged config -> {
+                out.writeByte(TOPIC_CONFIG_CHANGED);
+                Fields.writeTopicId(out, config.topicId());
+                Fields.writeConfigs(out, config.overrides());
+            }
+            case BrokerConfigChanged config -> {
+                out.writeByte(BROKER_CONFIG_CHANGED);
+                out.writeInt(config.nodeId());
+                Fields.writeConfigs(out, config.overrides());
+            }
+            case SessionsRevoked sessions -> {
+                out.writeByte(BROKER_CONFIG_CHANGED);
+                out.writeInt(ClusterImage.REVOKED_SESSIONS);
+                Fields.writeConfigs(out, SessionFields.toConfigs(sessions.revoked()));
+            }
+            case GroupConfigChanged config -> {
+                out.writeByte(GROUP_CONFIG_CHANGED);
+                out.writeUTF(config.groupId());
+                Fields.writeConfigs(out, config.overrides());
+            }
+            case BrokerRegistered registered -> {
+                out.writeByte(BROKER_REGISTERED_2);
+                Fields.writeBroker(out, registered.broker());
+            }
+            case BrokerUnregistered unregistered -> {
+                out.writeByte(BROKER_UNREGISTERED);
+                out.writeInt(unregistered.nodeId());
+            }
+            case ControllerElected elected -> {
+                out.writeByte(CONTROLLER_ELECTED);
+                out.writeInt(elected.nodeId());
+                out.writeInt(elected.controllerEpoch());
+            }
+            case ProducerIdsAllocated claimed -> {
+                out.writeByte(PRODUCER_IDS_ALLOCATED);
+                out.writeLong(claimed.nextProducerId());
+            }
+            default -> FeatureChangeCodec.write(out, change);
         }
     }
 

@@ -50,91 +50,108 @@ public final class QuorumCodec {
     }
 
     private static void write(DataOutputStream out, Message message) throws IOException {
-        if (message instanceof Message.AppendRequest append) {
-            out.writeByte(APPEND_REQUEST);
-            EntryFields.writeEntry(out, append.entry());
-        } else if (message instanceof Message.AppendResponse appended) {
-            out.writeByte(APPEND_RESPONSE);
-            EntryFields.writeEntryId(out, appended.last());
-        } else if (message instanceof Message.Rejected rejected) {
-            out.writeByte(REJECTED);
-            out.writeLong(rejected.votedTerm());
-        } else if (message instanceof Message.VoteRequest request) {
-            out.writeByte(VOTE_REQUEST);
-            out.writeLong(request.term());
-        } else if (message instanceof Message.VoteResponse vote) {
-            out.writeByte(VOTE_RESPONSE);
-            writeVoteResponse(out, vote);
-        } else if (message instanceof Message.CatchUp catchUp) {
-            writeCatchUp(out, catchUp);
-        } else if (message instanceof Message.CommitNotice notice) {
-            out.writeByte(COMMIT_NOTICE);
-            EntryFields.writeEntryId(out, notice.last());
-            out.writeLong(notice.term());
-        } else {
-            writeElectionMessage(out, message);
+        switch (message) {
+            case Message.AppendRequest append -> {
+                out.writeByte(APPEND_REQUEST);
+                EntryFields.writeEntry(out, append.entry());
+            }
+            case Message.AppendResponse appended -> {
+                out.writeByte(APPEND_RESPONSE);
+                EntryFields.writeEntryId(out, appended.last());
+            }
+            case Message.Rejected rejected -> {
+                out.writeByte(REJECTED);
+                out.writeLong(rejected.votedTerm());
+            }
+            case Message.VoteRequest request -> {
+                out.writeByte(VOTE_REQUEST);
+                out.writeLong(request.term());
+            }
+            case Message.VoteResponse vote -> {
+                out.writeByte(VOTE_RESPONSE);
+                writeVoteResponse(out, vote);
+            }
+            case Message.CatchUp catchUp -> writeCatchUp(out, catchUp);
+            case Message.CommitNotice notice -> {
+                out.writeByte(COMMIT_NOTICE);
+                EntryFields.writeEntryId(out, notice.last());
+                out.writeLong(notice.term());
+            }
+            default -> writeElectionMessage(out, message);
         }
     }
 
     private static void writeCatchUp(DataOutput out, Message.CatchUp message) throws IOException {
-        if (message instanceof Message.FetchEntries request) {
-            out.writeByte(FETCH_ENTRIES);
-            EntryFields.writeEntryId(out, request.after());
-        } else if (message instanceof Message.Entries response) {
-            out.writeByte(ENTRIES);
-            CatchUpFields.writeEntries(out, response);
-        } else if (message instanceof Message.FetchSnapshot) {
-            out.writeByte(FETCH_SNAPSHOT);
-        } else if (message instanceof Message.FetchSnapshotChunk request) {
-            out.writeByte(FETCH_SNAPSHOT_CHUNK);
-            out.writeLong(request.transferId());
-            out.writeInt(request.offset());
-        } else if (message instanceof Message.SnapshotChunk chunk) {
-            out.writeByte(SNAPSHOT_CHUNK);
-            CatchUpFields.writeChunk(out, chunk);
-        } else if (message instanceof Message.Snapshot snapshot) {
-            out.writeByte(SNAPSHOT);
-            writeSnapshot(out, snapshot);
-        } else if (message instanceof Message.BootstrapResponse response) {
-            out.writeByte(BOOTSTRAP_RESPONSE);
-            out.writeLong(response.nonce());
-            writeSnapshot(out, response.snapshot());
-        } else {
-            throw new IllegalArgumentException(
-                    "no encoding for " + message.getClass().getSimpleName());
+        switch (message) {
+            case Message.FetchEntries request -> {
+                out.writeByte(FETCH_ENTRIES);
+                EntryFields.writeEntryId(out, request.after());
+            }
+            case Message.Entries response -> {
+                out.writeByte(ENTRIES);
+                CatchUpFields.writeEntries(out, response);
+            }
+            case Message.FetchSnapshot _ -> out.writeByte(FETCH_SNAPSHOT);
+            case Message.FetchSnapshotChunk request -> {
+                out.writeByte(FETCH_SNAPSHOT_CHUNK);
+                out.writeLong(request.transferId());
+                out.writeInt(request.offset());
+            }
+            case Message.SnapshotChunk chunk -> {
+                out.writeByte(SNAPSHOT_CHUNK);
+                CatchUpFields.writeChunk(out, chunk);
+            }
+            case Message.Snapshot snapshot -> {
+                out.writeByte(SNAPSHOT);
+                writeSnapshot(out, snapshot);
+            }
+            case Message.BootstrapResponse response -> {
+                out.writeByte(BOOTSTRAP_RESPONSE);
+                out.writeLong(response.nonce());
+                writeSnapshot(out, response.snapshot());
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        "no encoding for " + message.getClass().getSimpleName());
         }
     }
 
     private static void writeElectionMessage(DataOutput out, Message message) throws IOException {
-        if (message instanceof Message.PreVoteRequest) {
-            out.writeByte(PRE_VOTE_REQUEST);
-        } else if (message instanceof Message.PreVoteResponse response) {
-            out.writeByte(PRE_VOTE_RESPONSE);
-            out.writeLong(response.term());
-            writeVoteResponse(out, response.logStatus());
-        } else if (message instanceof Message.Heartbeat heartbeat) {
-            out.writeByte(HEARTBEAT);
-            out.writeLong(heartbeat.term());
-            out.writeLong(heartbeat.number());
-            EntryFields.writeEntryId(out, heartbeat.committed());
-        } else if (message instanceof Message.HeartbeatResponse response) {
-            out.writeByte(HEARTBEAT_RESPONSE);
-            out.writeLong(response.term());
-            out.writeLong(response.number());
-            EntryFields.writeEntryId(out, response.last());
-        } else if (message instanceof Message.BootstrapRequest request) {
-            out.writeByte(BOOTSTRAP_REQUEST);
-            out.writeLong(request.nonce());
-        } else if (message instanceof Message.Propose propose) {
-            out.writeByte(PROPOSE);
-            EntryFields.writeEntry(out, propose.entry());
-            out.writeBoolean(propose.forwarded());
-        } else if (message instanceof Message.Resigned resigned) {
-            out.writeByte(RESIGNED);
-            out.writeLong(resigned.term());
-        } else {
-            throw new IllegalArgumentException(
-                    "no encoding for " + message.getClass().getSimpleName());
+        switch (message) {
+            case Message.PreVoteRequest _ -> out.writeByte(PRE_VOTE_REQUEST);
+            case Message.PreVoteResponse response -> {
+                out.writeByte(PRE_VOTE_RESPONSE);
+                out.writeLong(response.term());
+                writeVoteResponse(out, response.logStatus());
+            }
+            case Message.Heartbeat heartbeat -> {
+                out.writeByte(HEARTBEAT);
+                out.writeLong(heartbeat.term());
+                out.writeLong(heartbeat.number());
+                EntryFields.writeEntryId(out, heartbeat.committed());
+            }
+            case Message.HeartbeatResponse response -> {
+                out.writeByte(HEARTBEAT_RESPONSE);
+                out.writeLong(response.term());
+                out.writeLong(response.number());
+                EntryFields.writeEntryId(out, response.last());
+            }
+            case Message.BootstrapRequest request -> {
+                out.writeByte(BOOTSTRAP_REQUEST);
+                out.writeLong(request.nonce());
+            }
+            case Message.Propose propose -> {
+                out.writeByte(PROPOSE);
+                EntryFields.writeEntry(out, propose.entry());
+                out.writeBoolean(propose.forwarded());
+            }
+            case Message.Resigned resigned -> {
+                out.writeByte(RESIGNED);
+                out.writeLong(resigned.term());
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        "no encoding for " + message.getClass().getSimpleName());
         }
     }
 

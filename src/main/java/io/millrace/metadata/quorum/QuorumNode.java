@@ -219,25 +219,19 @@ public final class QuorumNode {
             leaderTracker.onNewMember();
             candidateRole.sendPreVoteRequest(from);
         }
-        if (message instanceof AppendRequest append) {
-            followerRole.onAppend(from, append);
-        } else if (message instanceof Heartbeat heartbeat) {
-            followerRole.onHeartbeat(from, heartbeat);
-        } else if (message instanceof CommitNotice notice) {
-            followerRole.onCommitNotice(from, notice);
-        } else if (message instanceof VoteRequest request) {
-            onVoteRequest(from, request);
-        } else if (message instanceof PreVoteRequest) {
-            onPreVoteRequest(from);
-        } else if (message instanceof CatchUp catchUp) {
-            onCatchUp(from, catchUp);
-        } else if (message instanceof Propose propose) {
-            proposals.onPropose(from, propose, commitNotice());
-        } else if (message instanceof Resigned resigned) {
-            leaderTracker.onResigned(from, resigned.term());
-            maybeStartElection();
-        } else {
-            onResponse(from, message, receivedAtMs);
+        switch (message) {
+            case AppendRequest append -> followerRole.onAppend(from, append);
+            case Heartbeat heartbeat -> followerRole.onHeartbeat(from, heartbeat);
+            case CommitNotice notice -> followerRole.onCommitNotice(from, notice);
+            case VoteRequest request -> onVoteRequest(from, request);
+            case PreVoteRequest _ -> onPreVoteRequest(from);
+            case CatchUp catchUp -> onCatchUp(from, catchUp);
+            case Propose propose -> proposals.onPropose(from, propose, commitNotice());
+            case Resigned resigned -> {
+                leaderTracker.onResigned(from, resigned.term());
+                maybeStartElection();
+            }
+            default -> onResponse(from, message, receivedAtMs);
         }
         advance();
     }

@@ -60,22 +60,18 @@ public final class MetadataLimits implements ImageListener {
      * evaluated.
      */
     private static Stream<String> clientStrings(MetadataChange change) {
-        if (change instanceof MetadataChange.TopicCreated created) {
-            return created.topic().overrides().values().stream();
-        } else if (change instanceof MetadataChange.ViewChanged changed) {
-            return changed.view().stream().flatMap(view -> view.overrides().values().stream());
-        } else if (change instanceof MetadataChange.AclsChanged ruled) {
-            return ruled.acls().stream().flatMap(acl -> Stream.of(acl.pattern().name(), acl.principal(), acl.host()));
-        } else if (change instanceof MetadataChange.UserChanged user
-                && !user.credentials().isEmpty()) {
-            return Stream.of(user.user());
-        } else if (change instanceof MetadataChange.RoleChanged role
-                && !role.members().isEmpty()) {
-            return Stream.concat(Stream.of(role.role()), role.members().stream());
-        } else if (change instanceof MetadataChange.QuotaChanged quota
-                && !quota.limits().isEmpty()) {
-            return MetadataFootprint.names(quota.entity()).stream();
-        }
-        return Stream.empty();
+        return switch (change) {
+            case MetadataChange.TopicCreated created -> created.topic().overrides().values().stream();
+            case MetadataChange.ViewChanged changed ->
+                changed.view().stream().flatMap(view -> view.overrides().values().stream());
+            case MetadataChange.AclsChanged ruled ->
+                ruled.acls().stream().flatMap(acl -> Stream.of(acl.pattern().name(), acl.principal(), acl.host()));
+            case MetadataChange.UserChanged user when !user.credentials().isEmpty() -> Stream.of(user.user());
+            case MetadataChange.RoleChanged role
+            when !role.members().isEmpty() -> Stream.concat(Stream.of(role.role()), role.members().stream());
+            case MetadataChange.QuotaChanged quota
+            when !quota.limits().isEmpty() -> MetadataFootprint.names(quota.entity()).stream();
+            default -> Stream.empty();
+        };
     }
 }

@@ -77,7 +77,7 @@ public final class TopicService {
     /** As {@link #delete(List)}. With {@code purge}, the topics are erased at once and cannot be restored. */
     public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics, boolean purge) {
         long maxDrainMs = RequestScope.allowedMs() / 2;
-        Future<Void> drained = drain == TopicDrain.NONE || purge
+        Future<Void> drained = TopicDrain.NONE.equals(drain) || purge
                 ? Future.succeededFuture()
                 : metadata.submit(state -> new Decision<>(List.of(), keptLogs(controller.deleteTopics(state, topics))))
                         .compose(kept -> drain.drain(kept.fold(found -> found, error -> List.of()), maxDrainMs));

@@ -61,9 +61,7 @@ public final class ClientRegistry {
 
     /** Returns null if tracking is disabled. */
     public @Nullable ClientTable tableOf(Executor eventLoop) {
-        return bytesPerLoop == 0
-                ? null
-                : tables.computeIfAbsent(eventLoop, unused -> new ClientTable(bytesPerLoop, clock));
+        return bytesPerLoop == 0 ? null : tables.computeIfAbsent(eventLoop, _ -> new ClientTable(bytesPerLoop, clock));
     }
 
     /** Completes on the caller's context. */
@@ -77,7 +75,7 @@ public final class ClientRegistry {
             parts.add(part.future());
             eventLoop.execute(() -> Future.succeededFuture(topicNames)
                     .map(table::list)
-                    .onComplete(result -> caller.runOnContext(unused -> part.handle(result))));
+                    .onComplete(result -> caller.runOnContext(_ -> part.handle(result))));
         });
         return Future.all(parts).map(all -> Listing.merge(all.list()));
     }

@@ -54,7 +54,7 @@ final class RequestVerification implements TransactionVerifier {
             byProducer
                     .computeIfAbsent(
                             new Producer(verification.producerId(), verification.producerEpoch()),
-                            unused -> new ArrayList<>())
+                            _ -> new ArrayList<>())
                     .add(question);
         }
         byProducer.forEach(this::sendRequests);

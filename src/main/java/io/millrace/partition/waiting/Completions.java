@@ -15,6 +15,7 @@ public final class Completions {
 
     private record Group(Context context, List<Completion> completions) {}
 
+    @SuppressWarnings("ReferenceEquality")
     public void add(Completion completion) {
         Context context = completion.context();
         for (Group group : groups) {

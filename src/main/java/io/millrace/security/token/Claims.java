@@ -29,7 +29,7 @@ final class Claims {
      */
     static Set<String> groups(JwtClaims claims, String path) {
         if (path.isEmpty()) {
-            return Set.of();
+            return new HashSet<>();
         }
         Object claim = find(claims.getClaimsMap(), path);
         Collection<?> values = claim instanceof Collection<?> list ? list : claim == null ? List.of() : List.of(claim);

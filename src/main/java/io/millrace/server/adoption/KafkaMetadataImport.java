@@ -155,31 +155,36 @@ public final class KafkaMetadataImport {
     }
 
     private void importConfigs(ConfigResource owner, Map<String, String> theirs) {
-        if (owner.type() == ConfigResource.BROKER) {
-            int node = owner.name().isEmpty() ? ClusterImage.CLUSTER_DEFAULT : Integer.parseInt(owner.name());
-            Map<String, String> settings = supportedConfigs(owner, theirs, KafkaMetadataImport::isDynamic);
-            Map<String, String> ours = state.image().dynamicConfigs().brokers().getOrDefault(node, Map.of());
-            changes.add(new BrokerConfigChanged(node, merged(ours, settings)));
-        } else if (owner.type() == ConfigResource.GROUP) {
-            Map<String, String> settings = supportedConfigs(
-                    owner,
-                    theirs,
-                    (key, value) ->
-                            ConfigTable.GROUP.validationError(key, value).isEmpty());
-            Map<String, String> ours = state.image().dynamicConfigs().groups().getOrDefault(owner.name(), Map.of());
-            changes.add(new GroupConfigChanged(owner.name(), merged(ours, settings)));
-        } else if (owner.type() == ConfigResource.CLIENT_METRICS) {
-            Map<String, String> settings = supportedConfigs(
-                    owner,
-                    theirs,
-                    (key, value) -> ConfigTable.CLIENT_METRICS
-                            .validationError(key, value)
-                            .isEmpty());
-            Map<String, String> ours =
-                    state.image().dynamicConfigs().clientMetrics().getOrDefault(owner.name(), Map.of());
-            changes.add(new ClientMetricsChanged(owner.name(), merged(ours, settings)));
-        } else {
-            supportedConfigs(owner, theirs, (key, value) -> false);
+        switch (owner.type()) {
+            case ConfigResource.BROKER -> {
+                int node = owner.name().isEmpty() ? ClusterImage.CLUSTER_DEFAULT : Integer.parseInt(owner.name());
+                Map<String, String> settings = supportedConfigs(owner, theirs, KafkaMetadataImport::isDynamic);
+                Map<String, String> ours =
+                        state.image().dynamicConfigs().brokers().getOrDefault(node, Map.of());
+                changes.add(new BrokerConfigChanged(node, merged(ours, settings)));
+            }
+            case ConfigResource.GROUP -> {
+                Map<String, String> settings = supportedConfigs(
+                        owner,
+                        theirs,
+                        (key, value) ->
+                                ConfigTable.GROUP.validationError(key, value).isEmpty());
+                Map<String, String> ours =
+                        state.image().dynamicConfigs().groups().getOrDefault(owner.name(), Map.of());
+                changes.add(new GroupConfigChanged(owner.name(), merged(ours, settings)));
+            }
+            case ConfigResource.CLIENT_METRICS -> {
+                Map<String, String> settings = supportedConfigs(
+                        owner,
+                        theirs,
+                        (key, value) -> ConfigTable.CLIENT_METRICS
+                                .validationError(key, value)
+                                .isEmpty());
+                Map<String, String> ours =
+                        state.image().dynamicConfigs().clientMetrics().getOrDefault(owner.name(), Map.of());
+                changes.add(new ClientMetricsChanged(owner.name(), merged(ours, settings)));
+            }
+            default -> supportedConfigs(owner, theirs, (key, value) -> false);
         }
     }
 

@@ -59,6 +59,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
     }
 
     /** Returns the fingerprint that the log will have after bytes are appended to its last segment. */
+    @SuppressWarnings("ReferenceEquality")
     String fingerprint(int addedBytes) throws IOException {
         StringBuilder state = new StringBuilder();
         for (List<Path> files : List.of(snapshots, segments)) {

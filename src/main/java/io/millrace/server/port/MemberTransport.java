@@ -68,7 +68,7 @@ public final class MemberTransport extends GuardedTransport {
             if (Boolean.TRUE.equals(socket.channel().attr(INTER_BROKER).get()) && sockets.isSecured(remote)) {
                 socket.pipeline().addAfter(HANDLER, "tls", sockets.outboundHandler(socket.alloc()));
             }
-            var unused = socket.connect(remote, local, connected); // The caller waits on the promise.
+            var _ = socket.connect(remote, local, connected); // The caller waits on the promise.
             socket.pipeline().remove(this);
         }
     }
@@ -83,7 +83,7 @@ public final class MemberTransport extends GuardedTransport {
                                 + " cluster.tls.* configs with this broker's.",
                         socket.channel().remoteAddress(),
                         SocketErrorMessages.describe(failed));
-                var unused = socket.close(); // Nothing waits for a rejected connection to close.
+                var _ = socket.close(); // Nothing waits for a rejected connection to close.
             } else {
                 socket.fireExceptionCaught(cause);
             }

@@ -68,7 +68,7 @@ record BesideOtherWork(Load load, Work work) implements Load {
         Disk.evict(topic.cluster().home(), topic.name());
         AtomicLong offset = new AtomicLong();
         try (Connections connections = new Connections()) {
-            var leader = connections.open(topic.leaders().get(0), (unused, response) -> {
+            var leader = connections.open(topic.leaders().get(0), (_, response) -> {
                 for (RecordBatch batch : Frames.fetched(response).batches()) {
                     offset.set(batch.nextOffset());
                 }

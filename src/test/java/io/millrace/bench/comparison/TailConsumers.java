@@ -70,7 +70,7 @@ record TailConsumers(int consumersPerPartition, int recordsPerSecond) implements
             this.partition = partition;
             this.firstOffset = firstOffset;
             this.request = Frames.produce(topic, partition, 1, RECORD_BYTES);
-            this.connection = connections.open(leader, (unused, response) -> {
+            this.connection = connections.open(leader, (_, response) -> {
                 Frames.checkProduced(response);
                 acknowledged++;
             });

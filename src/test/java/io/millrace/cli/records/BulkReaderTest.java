@@ -162,7 +162,7 @@ class BulkReaderTest {
         List<TopicPartition> partitions = createTopic("wide", 40);
         try (var producer = producer(Map.of())) {
             for (int count = 0; count < 800; count++) {
-                var unused = producer.send(new ProducerRecord<>("wide", count % 40, null, new byte[10_000]));
+                var _ = producer.send(new ProducerRecord<>("wide", count % 40, null, new byte[10_000]));
             }
         }
         AtomicInteger kept = new AtomicInteger();

@@ -357,7 +357,7 @@ class ProduceConsumeTest {
                 new ByteArraySerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>("slow", new byte[1]));
+            var _ = producer.send(new ProducerRecord<>("slow", new byte[1]));
             producer.flush();
             producer.abortTransaction();
         }

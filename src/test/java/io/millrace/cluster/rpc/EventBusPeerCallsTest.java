@@ -75,6 +75,7 @@ class EventBusPeerCallsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void answersOnTheContextThatAsked() {
         await(answering.serve(ECHO, question -> Future.succeededFuture(Outcome.done(question))));
         Context caller = vertx.getOrCreateContext();

@@ -63,7 +63,7 @@ class PersistentMapTest {
             int key = random.nextInt(20_000) * 31;
             PersistentMap<Integer, Integer> next =
                     random.nextInt(4) == 0 ? map.without(key) : map.with(key, random.nextInt(100));
-            total += next.weightSince(map, (unused, value) -> {
+            total += next.weightSince(map, (_, value) -> {
                 weighed[0]++;
                 return value;
             });

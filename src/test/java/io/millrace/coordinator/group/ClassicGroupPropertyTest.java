@@ -133,8 +133,7 @@ class ClassicGroupPropertyTest {
         }
 
         private void own(OpaqueBytes assignment) {
-            Map<Integer, String> owners =
-                    ownersByGeneration.computeIfAbsent(client.generationId, unused -> new HashMap<>());
+            Map<Integer, String> owners = ownersByGeneration.computeIfAbsent(client.generationId, _ -> new HashMap<>());
             text(assignment).chars().forEach(partition -> {
                 String other = owners.put(partition, client.memberId);
                 // A restarted static member has the partitions of its former self.

@@ -116,7 +116,7 @@ class KafkaGroupRecordsPropertyTest {
             topic.setPartitions(ascending(topic.partitions()));
             if (topic.assignmentEpochs() != null) {
                 List<Integer> epochs = new ArrayList<>();
-                topic.partitions().forEach(unused -> epochs.add(random.nextInt(9)));
+                topic.partitions().forEach(_ -> epochs.add(random.nextInt(9)));
                 topic.setAssignmentEpochs(epochs);
             }
         }

@@ -91,12 +91,12 @@ class MigrationPropertyTest {
     /** A position is forgotten with its partition, so that it is read anew when the partition comes back. */
     private void beat(RollingMember member) {
         member.beat();
-        positions.computeIfAbsent(member, unused -> new HashMap<>()).keySet().retainAll(member.owned());
+        positions.computeIfAbsent(member, _ -> new HashMap<>()).keySet().retainAll(member.owned());
     }
 
     /** Goes on from the last position, or from the committed one where the partition is new, and commits. */
     private void consume(RollingMember member) {
-        Map<TopicPartition, Long> own = positions.computeIfAbsent(member, unused -> new HashMap<>());
+        Map<TopicPartition, Long> own = positions.computeIfAbsent(member, _ -> new HashMap<>());
         for (TopicPartition partition : member.owned()) {
             long position = own.computeIfAbsent(partition, this::committed) + random.nextInt(5);
             own.put(partition, position);

@@ -59,7 +59,7 @@ class StreamsRestartTest {
         for (int elapsed = 0; elapsed < ms; elapsed += 100) {
             running.forEach((process, client) -> {
                 client.heartbeat();
-                everRun.computeIfAbsent(process, unused -> new TreeSet<>())
+                everRun.computeIfAbsent(process, _ -> new TreeSet<>())
                         .addAll(client.tasks().active());
             });
             driver.advanceMs(100);

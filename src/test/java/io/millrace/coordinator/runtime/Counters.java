@@ -1,5 +1,7 @@
 package io.millrace.coordinator.runtime;
 
+import static java.util.Objects.requireNonNull;
+
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
@@ -65,29 +67,30 @@ final class Counters implements Coordinator<Counters.Counted> {
     public <R> Decision<Counted> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         DecisionBuilder<Counted> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         ReplyToken<Long> reply = (ReplyToken<Long>) replyTo;
-        if (command instanceof Add add) {
-            decisionBuilder.emit(new Counted(add.name(), total(add.name()) + add.amount()));
-            decisionBuilder.respond(reply, total(add.name()));
-        } else if (command instanceof AddAloud aloud) {
-            decisionBuilder.emit(new Counted(aloud.name(), total(aloud.name()) + aloud.amount()));
-            decisionBuilder.addEffect(new Announcement(aloud.name(), total(aloud.name())));
-            decisionBuilder.respond(reply, total(aloud.name()));
-        } else if (command instanceof AddMany many) {
-            for (int i = 0; i < many.count(); i++) {
-                decisionBuilder.emit(new Counted(many.name(), total(many.name()) + 1));
+        switch (command) {
+            case Add add -> {
+                decisionBuilder.emit(new Counted(add.name(), total(add.name()) + add.amount()));
+                decisionBuilder.respond(reply, total(add.name()));
             }
-            decisionBuilder.respond(reply, total(many.name()));
-        } else if (command instanceof ReadLater later) {
-            parked.put(later.name(), reply);
-            decisionBuilder.schedule(new Later(later.name()), later.delayMs());
-        } else if (command instanceof RunOnce once) {
-            parked.put(once.name(), reply);
-        } else if (command instanceof Read read) {
-            decisionBuilder.respond(reply, total(read.name()));
-        } else if (command instanceof ReadLatest read) {
-            decisionBuilder.respond(reply, total(read.name()));
-        } else {
-            throw new IllegalStateException("made by a test");
+            case AddAloud aloud -> {
+                decisionBuilder.emit(new Counted(aloud.name(), total(aloud.name()) + aloud.amount()));
+                decisionBuilder.addEffect(new Announcement(aloud.name(), total(aloud.name())));
+                decisionBuilder.respond(reply, total(aloud.name()));
+            }
+            case AddMany many -> {
+                for (int i = 0; i < many.count(); i++) {
+                    decisionBuilder.emit(new Counted(many.name(), total(many.name()) + 1));
+                }
+                decisionBuilder.respond(reply, total(many.name()));
+            }
+            case ReadLater later -> {
+                parked.put(later.name(), reply);
+                decisionBuilder.schedule(new Later(later.name()), later.delayMs());
+            }
+            case RunOnce once -> parked.put(once.name(), reply);
+            case Read read -> decisionBuilder.respond(reply, total(read.name()));
+            case ReadLatest read -> decisionBuilder.respond(reply, total(read.name()));
+            default -> throw new IllegalStateException("made by a test");
         }
         return decisionBuilder.build();
     }
@@ -96,7 +99,7 @@ final class Counters implements Coordinator<Counters.Counted> {
     public Decision<Counted> onTimer(TimerKey timer, long nowMs) {
         DecisionBuilder<Counted> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         String name = ((Later) timer).name();
-        decisionBuilder.respond(parked.remove(name), total(name));
+        decisionBuilder.respond(requireNonNull(parked.remove(name)), total(name));
         return decisionBuilder.build();
     }
 

@@ -63,7 +63,7 @@ final class ChurnWriter implements AutoCloseable {
                 value(valueBytes));
         record.headers()
                 .add(ID_HEADER, ByteBuffer.allocate(Long.BYTES).putLong(sent.id).array());
-        var unused = producer.send(record, (metadata, failure) -> {
+        var _ = producer.send(record, (metadata, failure) -> {
             if (failure == null && metadata.hasOffset()) {
                 sent.acknowledge(metadata.offset(), target.time());
                 totals.count(Event.ACKNOWLEDGED_RECORDS);

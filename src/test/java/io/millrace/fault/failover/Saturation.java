@@ -33,7 +33,7 @@ final class Saturation {
                     Clients.bytesProducer(cluster.brokers.bootstrap(), Map.of("acks", "all", "batch.size", 262_144))) {
                 byte[] value = new byte[RECORD_BYTES];
                 for (long endNanos = System.nanoTime() + duration.toNanos(); System.nanoTime() - endNanos < 0; sent++) {
-                    var unused = producer.send(
+                    var _ = producer.send(
                             new ProducerRecord<>(
                                     FailoverCluster.TOPIC, (int) (sent % FailoverCluster.PARTITIONS), null, value),
                             (done, failure) -> acknowledged.add(failure == null ? 1 : 0));

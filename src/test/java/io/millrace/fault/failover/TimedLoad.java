@@ -56,7 +56,7 @@ final class TimedLoad implements AutoCloseable {
                 int number = next;
                 TopicPartition target = partitionOf(number);
                 Await.passing(Duration.ofMillis(Math.max(0, dueMs(number) - nowMs())));
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(target.topic(), target.partition(), null, number), (sent, failure) -> {
                             if (failure == null) {
                                 lastOffsets.put(target, sent.offset());

@@ -101,7 +101,7 @@ public abstract class OptionalLoad implements AutoCloseable {
         try (var producer = Clients.producer(bootstrap, Map.of("max.block.ms", Pace.CLIENT_PATIENCE_MS))) {
             for (int number = 0; !stopping; number++) {
                 String value = Integer.toString(number);
-                var unused = producer.send(record(number % PARTITIONS, value), (metadata, failure) -> {
+                var _ = producer.send(record(number % PARTITIONS, value), (metadata, failure) -> {
                     if (failure == null) {
                         acknowledged.add(value);
                     }

@@ -84,6 +84,6 @@ final class SettledCluster {
                                 difference.entriesDiffering().keySet()));
             }
         }
-        return differences;
+        return List.copyOf(differences);
     }
 }

@@ -86,7 +86,7 @@ final class DiaryChannel extends FileChannel {
 
     @Override
     public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
-        if (mode != MapMode.READ_ONLY) {
+        if (!MapMode.READ_ONLY.equals(mode)) {
             throw new UnsupportedOperationException("nobody would note what is written there");
         }
         return channel.map(mode, position, size);

@@ -147,7 +147,7 @@ public final class DiskProgram {
             int error = answer(operation);
             if (error == LATER) {
                 late.add(request);
-                var unused = timer.schedule(() -> sayLate(request), flushMs, TimeUnit.MILLISECONDS);
+                var _ = timer.schedule(() -> sayLate(request), flushMs, TimeUnit.MILLISECONDS);
                 continue;
             }
             if (error != DONE) {

@@ -5,9 +5,9 @@ import static io.millrace.feature.backup.Backups.contentHashes;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
-import static io.millrace.feature.backup.Backups.values;
 import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,13 +65,13 @@ class BackupCommandTest {
         try (HttpNode node = HttpNode.start(data, "log.dirs", data + "," + home.resolve("second"))) {
             for (String topic : List.of("orders", "payments", "deleted")) {
                 createTopic(node.bootstrap(), topic, 1, Map.of());
-                produce(node.bootstrap(), topic, values(0, 10, 10));
+                produce(node.bootstrap(), topic, numberedValues(0, 10, 10));
             }
             assertThat(node.http().delete("/admin/topics/deleted").status()).isEqualTo(200);
 
             backUp(http(node), target);
 
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
             assertThat(node.http().get("/metrics").body())
                     .containsPattern("millrace_backup_timestamp_seconds(\\{.*})? [1-9]");
         }
@@ -85,7 +85,7 @@ class BackupCommandTest {
         try (HttpNode restored = HttpNode.start(target)) {
             run(0, "topic", "restore", "deleted", "--http", http(restored));
             for (String topic : List.of("orders", "payments", "deleted")) {
-                assertThat(CommittedReader.read(restored.bootstrap(), topic, 1)).isEqualTo(values(0, 10, 10));
+                assertThat(CommittedReader.read(restored.bootstrap(), topic, 1)).isEqualTo(numberedValues(0, 10, 10));
             }
             assertThat(restored.http().get("/admin/alerts").json().getJsonArray("alerts"))
                     .isEmpty();
@@ -126,10 +126,10 @@ class BackupCommandTest {
     void copiesOnlyWhatIsNewOrCorruptAlsoAfterARestart() throws Exception {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 300, 10_000));
+            produce(node.bootstrap(), "orders", numberedValues(0, 300, 10_000));
             assertThat(copied(node)).isGreaterThan(3_000_000);
 
-            produce(node.bootstrap(), "orders", values(300, 301, 10_000));
+            produce(node.bootstrap(), "orders", numberedValues(300, 301, 10_000));
             assertThat(copied(node)).isBetween(10_000L, 15_000L);
         }
         try (HttpNode node = HttpNode.start(data)) {
@@ -187,7 +187,7 @@ class BackupCommandTest {
         Files.writeString(occupied.resolve("notes.txt"), "mine");
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             backUp(http(node), target);
 
             assertThat(failure(http(node), occupied)).contains("is not a backup");
@@ -202,7 +202,7 @@ class BackupCommandTest {
                     .contains("local or mounted directory");
             assertThat(failure(node.bootstrap(), target)).contains("Set --http").doesNotContain("outcome is unknown");
             assertThat(occupied.toFile().list()).containsExactly("notes.txt");
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
         }
         try (HttpNode other = HttpNode.start(home.resolve("other"))) {
             assertThat(failure(http(other), target)).contains("a backup of another broker");
@@ -214,7 +214,7 @@ class BackupCommandTest {
     void corruptRecordsAndOfflinePartitionsDoNotReplaceAGoodBackup() throws Exception {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             backUp(http(node), target);
         }
         byte[] good = Files.readAllBytes(target.resolve(SEGMENT));
@@ -239,10 +239,10 @@ class BackupCommandTest {
         long earlierBytes;
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             backUp(http(node), earlier);
             earlierBytes = Files.size(earlier.resolve(SEGMENT));
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
             backUp(http(node), target);
         }
         byte[] good = Files.readAllBytes(target.resolve(SEGMENT));
@@ -250,13 +250,13 @@ class BackupCommandTest {
         Files.write(data.resolve(SEGMENT), Arrays.copyOf(good, (int) earlierBytes));
         try (HttpNode node = HttpNode.start(data)) {
             assertThat(failure(http(node), target)).contains("has lost records of orders-0");
-            produce(node.bootstrap(), "orders", values(20, 50, 10));
+            produce(node.bootstrap(), "orders", numberedValues(20, 50, 10));
             assertThat(failure(http(node), target)).contains("started with records missing");
             backUp(http(node), home.resolve("new"));
             backUp(http(node), home.resolve("new"));
         }
         try (HttpNode restored = HttpNode.start(earlier)) {
-            produce(restored.bootstrap(), "orders", values(20, 50, 10));
+            produce(restored.bootstrap(), "orders", numberedValues(20, 50, 10));
             assertThat(failure(http(restored), target)).contains("replaced, restored or moved");
         }
 
@@ -267,11 +267,11 @@ class BackupCommandTest {
     void doesNotAppendToAFileWithAnotherHardLink() throws Exception {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             backUp(http(node), target);
             Path link = Files.createLink(home.resolve("monday.log"), target.resolve(SEGMENT));
             byte[] monday = Files.readAllBytes(link);
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
 
             backUp(http(node), target);
 
@@ -340,7 +340,7 @@ class BackupCommandTest {
     void waitsForABrokerThatHasMemoryForOnlyOneResponse() throws Exception {
         try (HttpNode node = HttpNode.start(data, "http.max.buffered.bytes", "1048576")) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 200, 100_000));
+            produce(node.bootstrap(), "orders", numberedValues(0, 200, 100_000));
 
             backUp(http(node), target);
         }

@@ -3,9 +3,9 @@ package io.millrace.feature.backup;
 import static io.millrace.feature.backup.Backups.backUp;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.restore;
-import static io.millrace.feature.backup.Backups.values;
 import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,7 @@ class BackupDiskFullIT {
             Path target = other.root().resolve("backup");
             node.start();
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 100, 10_000));
+            produce(node.bootstrap(), "orders", numberedValues(0, 100, 10_000));
             long sizeBytes = backUp(node.http(), target).getLong("size_bytes");
 
             // The bytes fit, but each file takes whole blocks.
@@ -39,7 +39,7 @@ class BackupDiskFullIT {
             assertThat(restore(1, target, "--data", data.toString(), "--config", "/dev/null"))
                     .contains("Nothing was restored, because the copy to [" + data, "free up disk space");
             assertThat(data).doesNotExist();
-            produce(node.bootstrap(), "orders", values(100, 500, 10_000));
+            produce(node.bootstrap(), "orders", numberedValues(100, 500, 10_000));
 
             other.leave(1 << 20);
             assertThat(failure(node.http(), target)).contains("Not enough disk space", target.toString());
@@ -51,7 +51,7 @@ class BackupDiskFullIT {
             assertThat(failure(node.http(), own.root().resolve("backup")))
                     .contains("the broker seems to use this disk");
 
-            produce(node.bootstrap(), "orders", values(500, 501, 10_000));
+            produce(node.bootstrap(), "orders", numberedValues(500, 501, 10_000));
             assertThat(CommittedReader.read(node.bootstrap(), "orders", 1)).hasSize(501);
             other.makeRoom();
             assertThat(backUp(node.http(), target).getLong("size_bytes")).isGreaterThan(5_000_000);

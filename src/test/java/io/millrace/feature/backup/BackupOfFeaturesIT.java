@@ -1,9 +1,9 @@
 package io.millrace.feature.backup;
 
 import static io.millrace.feature.backup.Backups.createTopic;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
-import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +42,7 @@ class BackupOfFeaturesIT {
             createTopic(
                     node.bootstrap(), "tiered", 1, Map.of("remote.storage.enable", "true", "local.retention.ms", "1"));
             createTopic(node.bootstrap(), "rows", 1, Map.of("table.enable", "true", "table.max.lag.ms", "1000"));
-            produce(node.bootstrap(), "rows", values(0, 10, 10));
+            produce(node.bootstrap(), "rows", numberedValues(0, 10, 10));
             upload(node, 0, 10);
             try (TableReader tables = TableReader.start(node.http())) {
                 Await.untilAsserted(
@@ -73,8 +73,8 @@ class BackupOfFeaturesIT {
             node.set("log.dirs", target.toString());
             node.start();
 
-            produce(node.bootstrap(), "tiered", values(20, 30, 10));
-            assertThat(CommittedReader.read(node.bootstrap(), "tiered", 1)).isEqualTo(values(0, 30, 10));
+            produce(node.bootstrap(), "tiered", numberedValues(20, 30, 10));
+            assertThat(CommittedReader.read(node.bootstrap(), "tiered", 1)).isEqualTo(numberedValues(0, 30, 10));
             try (TableReader tables = TableReader.start(node.http())) {
                 Await.untilAsserted(
                         "the table has its rows",
@@ -84,7 +84,7 @@ class BackupOfFeaturesIT {
     }
 
     private static void upload(FatJarNode node, int from, int toExclusive) throws Exception {
-        produce(node.bootstrap(), "tiered", values(from, toExclusive, 10));
+        produce(node.bootstrap(), "tiered", numberedValues(from, toExclusive, 10));
         Await.until(
                 "the records are only in the bucket",
                 () -> List.of(node.logDir()

@@ -1,8 +1,8 @@
 package io.millrace.feature.backup;
 
 import static io.millrace.feature.backup.Backups.backUp;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
-import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Clients;
@@ -61,9 +61,9 @@ class BackupRecipesIT {
             backUp(cluster.node(3).http(), target);
         }
         try (HttpNode restored = HttpNode.start(target)) {
-            produce(restored.bootstrap(), "orders", values(20, 30, 10));
+            produce(restored.bootstrap(), "orders", numberedValues(20, 30, 10));
 
-            assertThat(CommittedReader.read(restored.bootstrap(), "orders", 3)).isEqualTo(values(0, 30, 10));
+            assertThat(CommittedReader.read(restored.bootstrap(), "orders", 3)).isEqualTo(numberedValues(0, 30, 10));
             assertThat(committed(restored.bootstrap())).isEqualTo(20);
         }
     }
@@ -82,7 +82,7 @@ class BackupRecipesIT {
                 Admin admin = Clients.admin(bootstrap)) {
             producer.initTransactions();
             producer.beginTransaction();
-            for (String value : values(from, toExclusive, 10)) {
+            for (String value : numberedValues(from, toExclusive, 10)) {
                 producer.send(new ProducerRecord<>("orders", 0, "key", value)).get();
             }
             producer.commitTransaction();

@@ -91,7 +91,7 @@ final class Backups {
         }
     }
 
-    static List<String> values(int from, int toExclusive, int sizeBytes) {
+    static List<String> numberedValues(int from, int toExclusive, int sizeBytes) {
         return IntStream.range(from, toExclusive)
                 .mapToObj(number ->
                         number + " ".repeat(sizeBytes - Integer.toString(number).length()))

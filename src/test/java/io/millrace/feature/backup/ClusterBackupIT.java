@@ -156,7 +156,7 @@ class ClusterBackupIT {
     }
 
     private void takesAPartitionFromAFollowerIfItsLeaderIsCorrupt(InitializedCluster cluster) throws Exception {
-        List<String> values = Backups.values(0, 4, 400_000);
+        List<String> values = Backups.numberedValues(0, 4, 400_000);
         try (var producer = cluster.asAdmin().producer(Map.of())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>("damaged", value)).get();

@@ -1,8 +1,8 @@
 package io.millrace.feature.backup;
 
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
-import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @RequiresFeature({"iceberg", "tiering"})
 class ClusterBackupOfFeaturesIT {
-    private static final List<String> FIRST = values(0, 10, 10);
+    private static final List<String> FIRST = numberedValues(0, 10, 10);
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -113,7 +113,7 @@ class ClusterBackupOfFeaturesIT {
     }
 
     private static void upload(FatJarCluster cluster, int from, int toExclusive) throws Exception {
-        produce(cluster.bootstrap(), "tiered", values(from, toExclusive, 10));
+        produce(cluster.bootstrap(), "tiered", numberedValues(from, toExclusive, 10));
         Path log = cluster.node(2).logDir().resolve("tiered-0");
         Await.until(
                 "the records are only in the bucket",
@@ -140,8 +140,8 @@ class ClusterBackupOfFeaturesIT {
                     .isEqualTo(FIRST);
         }
         cluster.awaitInSync("tiered");
-        produce(cluster.bootstrap(), "tiered", values(20, 30, 10));
-        assertThat(CommittedReader.read(cluster.bootstrap(), "tiered", 1)).isEqualTo(values(0, 30, 10));
+        produce(cluster.bootstrap(), "tiered", numberedValues(20, 30, 10));
+        assertThat(CommittedReader.read(cluster.bootstrap(), "tiered", 1)).isEqualTo(numberedValues(0, 30, 10));
         awaitRows(cluster.node(2));
     }
 

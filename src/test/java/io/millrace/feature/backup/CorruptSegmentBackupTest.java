@@ -4,8 +4,8 @@ import static io.millrace.feature.backup.Backups.backUp;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
-import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
@@ -35,8 +35,8 @@ class CorruptSegmentBackupTest {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of("segment.bytes", "1048576"));
             createTopic(node.bootstrap(), "deleted", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 4, VALUE_BYTES));
-            produce(node.bootstrap(), "deleted", values(0, 1, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 4, VALUE_BYTES));
+            produce(node.bootstrap(), "deleted", numberedValues(0, 1, 10));
         }
         Path sealed = corruptLastBatch(data.resolve("orders-0/00000000000000000000.log"));
         Path active = corruptLastBatch(data.resolve("orders-0/00000000000000000002.log"));

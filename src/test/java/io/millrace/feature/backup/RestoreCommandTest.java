@@ -5,9 +5,9 @@ import static io.millrace.feature.backup.Backups.contentHashes;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
-import static io.millrace.feature.backup.Backups.values;
 import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,7 +57,7 @@ class RestoreCommandTest {
     private void backUpOrders() throws Exception {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             backUp(http(node), target);
         }
     }
@@ -88,7 +88,7 @@ class RestoreCommandTest {
 
     private static void assertOrders(Path directory, int count, String... configs) throws Exception {
         try (HttpNode node = HttpNode.start(directory, configs)) {
-            assertThat(CommittedReader.read(node.bootstrap(), "orders", 1)).isEqualTo(values(0, count, 10));
+            assertThat(CommittedReader.read(node.bootstrap(), "orders", 1)).isEqualTo(numberedValues(0, count, 10));
         }
     }
 
@@ -170,9 +170,9 @@ class RestoreCommandTest {
         try (HttpNode node = HttpNode.start(data, "deleted.topics.retention.ms", "0")) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
             createTopic(node.bootstrap(), "idle", 1, Map.of());
-            produce(node.bootstrap(), "idle", values(0, 100, 1_000));
+            produce(node.bootstrap(), "idle", numberedValues(0, 100, 1_000));
             for (int round = 0; round < 3; round++) {
-                produce(node.bootstrap(), "orders", values(round * 10, round * 10 + 10, 10));
+                produce(node.bootstrap(), "orders", numberedValues(round * 10, round * 10 + 10, 10));
                 times.add(keep(node, 3).getLong("time_ms"));
             }
             node.http().delete("/admin/topics/orders");
@@ -199,7 +199,7 @@ class RestoreCommandTest {
     void restoresAnOlderStateIfTheLatestManifestIsCorrupt() throws Exception {
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             keep(node, 2);
             keep(node, 2);
         }
@@ -215,9 +215,9 @@ class RestoreCommandTest {
         String intact;
         try (HttpNode node = HttpNode.start(data)) {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
-            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            produce(node.bootstrap(), "orders", numberedValues(0, 10, 10));
             intact = Instant.ofEpochMilli(keep(node, 3).getLong("time_ms")).toString();
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
             keep(node, 3);
             keep(node, 3);
         }
@@ -239,7 +239,7 @@ class RestoreCommandTest {
         LogFixture.copyTree(target, copy);
 
         try (HttpNode node = HttpNode.start(target)) {
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
         }
 
         assertOrders(target, 20);
@@ -300,7 +300,7 @@ class RestoreCommandTest {
         Map<Path, Integer> before = contentHashes(target);
 
         try (HttpNode node = HttpNode.start(restored)) {
-            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            produce(node.bootstrap(), "orders", numberedValues(10, 20, 10));
             assertThat(failure(http(node), target)).contains("another broker");
         }
 
@@ -334,12 +334,12 @@ class RestoreCommandTest {
             }
             try (var producer = Clients.producer(node.bootstrap(), Map.of())) {
                 long monthAgoMs = SystemClock.INSTANCE.nowMs() - 30 * 86_400_000L;
-                for (String value : values(0, 10, 10)) {
+                for (String value : numberedValues(0, 10, 10)) {
                     producer.send(new ProducerRecord<>("orders", 0, monthAgoMs, "key", value))
                             .get();
                 }
             }
-            produce(node.bootstrap(), "witness", values(0, 1, 10));
+            produce(node.bootstrap(), "witness", numberedValues(0, 1, 10));
             backUp(http(node), target);
         }
         assertThat(restore(0, restored)).contains("10 records (of orders) and 0 committed offsets", "7 d");

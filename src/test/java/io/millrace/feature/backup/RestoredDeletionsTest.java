@@ -3,9 +3,9 @@ package io.millrace.feature.backup;
 import static io.millrace.feature.backup.Backups.backUp;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.numberedValues;
 import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
-import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Clients;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restores a backup that has followed the deletion of topics. */
 class RestoredDeletionsTest {
     private static final List<String> TOPICS = List.of("deleted", "old-name");
-    private static final List<String> VALUES = values(0, 4, 400_000);
+    private static final List<String> VALUES = numberedValues(0, 4, 400_000);
 
     @Test
     void aDeletedTopicCanBeRestoredAndARenamedOneKeepsItsId(@TempDir Path home) throws Exception {

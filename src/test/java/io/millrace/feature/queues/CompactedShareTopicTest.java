@@ -56,7 +56,7 @@ class CompactedShareTopicTest {
                 .get();
         try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of("linger.ms", 100))) {
             for (int offset = 0; offset < 10_000; offset++) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>("jobs", offset % 2_000 == 1_000 ? "key-" + offset : "hot", "v"));
             }
             producer.send(new ProducerRecord<>("jobs", "rolls", "x".repeat(1_000_000)))

@@ -266,7 +266,7 @@ class FailedJobsTest {
         String queue = "/api/v1/topics/paged/queues/paged/";
         try (var producer = Clients.producer(node.bootstrap(), Map.of())) {
             for (int index = 0; index < jobs; index++) {
-                var unused = producer.send(new ProducerRecord<>("paged", "x".repeat(3_000)));
+                var _ = producer.send(new ProducerRecord<>("paged", "x".repeat(3_000)));
             }
         }
         fail(queue, "reject", jobs, new JsonObject());
@@ -309,7 +309,7 @@ class FailedJobsTest {
                     copy.headers()
                             .remove("__dlq.errors.group")
                             .add("__dlq.errors.group", group.getBytes(StandardCharsets.UTF_8));
-                    var unused = producer.send(copy);
+                    var _ = producer.send(copy);
                 }
             }
         }
@@ -330,7 +330,7 @@ class FailedJobsTest {
             for (int index = 0; index < 20; index++) {
                 ProducerRecord<String, String> record = new ProducerRecord<>("headed", "x".repeat(500));
                 record.headers().add("n", Integer.toString(index).getBytes(StandardCharsets.UTF_8));
-                var unused = producer.send(record);
+                var _ = producer.send(record);
             }
         }
 

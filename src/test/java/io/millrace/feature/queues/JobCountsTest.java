@@ -83,7 +83,7 @@ class JobCountsTest {
     private static void begin(KafkaProducer<String, String> producer, String topic, int jobs) {
         producer.beginTransaction();
         for (int job = 0; job < jobs; job++) {
-            var unused = producer.send(new ProducerRecord<>(topic, "job"));
+            var _ = producer.send(new ProducerRecord<>(topic, "job"));
         }
         producer.flush();
     }
@@ -110,7 +110,7 @@ class JobCountsTest {
                 begin(producer, "emails", 2);
                 producer.abortTransaction();
                 begin(producer, "emails", 1);
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         "emails", null, "k", "later", List.of(new RecordHeader("deliver-after", new byte[] {'1', 'h'
                         }))));
                 producer.commitTransaction();

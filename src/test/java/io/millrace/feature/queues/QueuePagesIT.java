@@ -98,7 +98,7 @@ class QueuePagesIT {
                 var consumer = Clients.shareConsumer(
                         node.bootstrap(), Map.of("group.id", "tellers", "client.id", "teller-1"))) {
             for (int record = 0; record < 12_000; record++) {
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         "transfers", record % 10 > 1 ? "<b>acme</b>" : "account-" + record % 3, "v"));
             }
             producer.flush();

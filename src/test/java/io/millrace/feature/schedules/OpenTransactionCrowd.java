@@ -46,7 +46,7 @@ final class OpenTransactionCrowd implements Crowd {
             producer.beginTransaction();
             for (int index = 0; index < batches; index++) {
                 // A batch is allocated for its first record, and a second of this size does not fit.
-                var unused = producer.send(
+                var _ = producer.send(
                         Delivered.recordIn(TOPIC, index % PARTITIONS, "v".repeat(30), "deliver-after=1d"));
             }
             producer.flush();

@@ -47,7 +47,7 @@ final class PendingRecordsCrowd implements Crowd {
             Random random = new Random(count);
             for (int index = 0; index < count; index++) {
                 String delay = "deliver-after=" + (DAY_MS + random.nextLong(300 * DAY_MS));
-                var unused = producer.send(
+                var _ = producer.send(
                         withIds
                                 ? Delivered.record(topic, null, "v", delay, "schedule-id=" + index)
                                 : Delivered.record(topic, null, "v", delay));
@@ -81,7 +81,7 @@ final class PendingRecordsCrowd implements Crowd {
             long firstMs = System.currentTimeMillis() + probes;
             for (int index = 0; index < probes; index++) {
                 String dueMs = Long.toString(firstMs + index * PROBE_INTERVAL_MS);
-                var unused = producer.send(Delivered.record(topic, null, dueMs, "deliver-at=" + dueMs));
+                var _ = producer.send(Delivered.record(topic, null, dueMs, "deliver-at=" + dueMs));
             }
             List<Long> lateMs = new ArrayList<>();
             long deadlineNanos =

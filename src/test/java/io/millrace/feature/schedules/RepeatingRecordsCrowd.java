@@ -38,8 +38,7 @@ final class RepeatingRecordsCrowd implements Crowd {
         try (KafkaProducer<String, String> producer =
                 Clients.producer(cluster.bootstrap(), Map.of("batch.size", 65_536, "linger.ms", 20))) {
             for (int index = 0; index < count; index++) {
-                var unused =
-                        producer.send(Delivered.record(TOPIC, null, "v", "deliver-every=100", "schedule-id=" + index));
+                var _ = producer.send(Delivered.record(TOPIC, null, "v", "deliver-every=100", "schedule-id=" + index));
             }
             producer.flush();
             Delivered.awaitPending(http, TOPIC, count, LOAD_PATIENCE);

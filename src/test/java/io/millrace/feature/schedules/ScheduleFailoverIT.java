@@ -50,7 +50,7 @@ class ScheduleFailoverIT {
                 long firstMs = System.currentTimeMillis();
                 for (int index = 0; index < RECORDS; index++) {
                     long dueMs = firstMs + index * INTERVAL_MS;
-                    var unused = producer.send(
+                    var _ = producer.send(
                             Delivered.record("later", "key-" + index, Long.toString(dueMs), "deliver-at=" + dueMs));
                 }
                 producer.flush();

@@ -55,7 +55,7 @@ final class SchedulePartitionsCrowd implements Crowd {
     private void produce(CrowdCluster cluster, String header) {
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), Map.of("linger.ms", 20))) {
             for (int partition = 0; partition < partitions; partition++) {
-                var unused = producer.send(Delivered.recordIn(TOPIC, partition, "v", header));
+                var _ = producer.send(Delivered.recordIn(TOPIC, partition, "v", header));
             }
         }
     }

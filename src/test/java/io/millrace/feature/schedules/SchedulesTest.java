@@ -188,7 +188,7 @@ class SchedulesTest {
     void searchesPendingRecordsButNotTheirMaskedFields() throws Exception {
         create("cards", Map.of(), Map.of("masked.fields", "value.card,headers[\"schedule-id\"]"));
         for (int index = 0; index < 700; index++) {
-            var unused = producer.send(Delivered.record("cards-later", null, "{}", "deliver-after=1h"));
+            var _ = producer.send(Delivered.record("cards-later", null, "{}", "deliver-after=1h"));
         }
         send("cards", "{\"name\":\"Ann\",\"card\":\"secret\"}", "deliver-after=2h", "schedule-id=secret-id");
         awaitPending("cards", 701);

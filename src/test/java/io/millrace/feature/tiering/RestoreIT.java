@@ -135,7 +135,7 @@ class RestoreIT {
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), Map.of())) {
             for (int value = 0; value < 100; value++) {
                 for (String topic : List.of("stock", "passing", "alone")) {
-                    var unused = producer.send(new ProducerRecord<>(topic, "item " + value, "" + value));
+                    var _ = producer.send(new ProducerRecord<>(topic, "item " + value, "" + value));
                 }
             }
         }
@@ -168,7 +168,7 @@ class RestoreIT {
                         new ProducerRecord<>("orders", 0, "", value + FILLER),
                         new ProducerRecord<>("stock", 0, "item " + value % 10, "" + value),
                         new ProducerRecord<>("passing", 0, "", "" + value))) {
-                    var unused = producer.send(record);
+                    var _ = producer.send(record);
                 }
             }
             producer.flush();

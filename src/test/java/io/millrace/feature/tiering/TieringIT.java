@@ -92,8 +92,7 @@ class TieringIT {
             producer.initTransactions();
             for (int value = 0; value < RECORDS; value++) {
                 producer.beginTransaction();
-                var unused =
-                        producer.send(new ProducerRecord<>(partition.topic(), 0, FIRST_MS + value, "", value + FILLER));
+                var _ = producer.send(new ProducerRecord<>(partition.topic(), 0, FIRST_MS + value, "", value + FILLER));
                 // An abort would drop a record that is not sent yet, and the Java client's commit can overtake it.
                 producer.flush();
                 if (value % 3 == 0) {
@@ -247,7 +246,7 @@ class TieringIT {
         try (KafkaProducer<String, String> producer = Clients.producer(
                 node.bootstrap(), Map.of("batch.size", 0, "linger.ms", 0, "enable.idempotence", false))) {
             for (int value = 0; value < RECORDS; value++) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(partition.topic(), 0, FIRST_MS + value, "", value + " " + FILLER));
             }
         }
@@ -350,7 +349,7 @@ class TieringIT {
                 .toList();
         try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
             for (int number = 0; number < count; number++) {
-                var unused = producer.send(new ProducerRecord<>("wide", number, "", "old"));
+                var _ = producer.send(new ProducerRecord<>("wide", number, "", "old"));
             }
         }
         partitions.forEach(partition -> awaitLocalStart(partition, 0));
@@ -566,8 +565,7 @@ class TieringIT {
     private static void write(TopicPartition partition) {
         try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
             for (int value = 0; value < RECORDS; value++) {
-                var unused =
-                        producer.send(new ProducerRecord<>(partition.topic(), 0, FIRST_MS + value, "", value + FILLER));
+                var _ = producer.send(new ProducerRecord<>(partition.topic(), 0, FIRST_MS + value, "", value + FILLER));
             }
         }
     }

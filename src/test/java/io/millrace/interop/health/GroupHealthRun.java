@@ -141,7 +141,7 @@ public final class GroupHealthRun {
         for (JsonObject group : list("groups")) {
             String id = group.getString("group_id");
             Timeline timeline =
-                    timelines.computeIfAbsent(id, unused -> new Timeline(nowMs, new TreeMap<>(), new TreeSet<>()));
+                    timelines.computeIfAbsent(id, _ -> new Timeline(nowMs, new TreeMap<>(), new TreeSet<>()));
             HealthStatus status = HealthStatus.ofLabel(group.getString("health"));
             if (timeline.statuses().isEmpty() || timeline.statuses().lastEntry().getValue() != status) {
                 timeline.statuses().put((nowMs - timeline.startMs()) / 1_000, status);

@@ -79,7 +79,7 @@ class ProducerSpillTest {
                     .usingRecursiveComparison()
                     .ignoringFields(transactional ? "timestampMs" : "none") // A snapshot keeps that of the marker.
                     .isEqualTo(expected);
-            if (expected == ProducerVerdict.ACCEPTED) {
+            if (expected instanceof ProducerVerdict.Accepted) {
                 assertThat(small.append(batch)).isEqualTo(twin.append(batch));
                 sequences.compute(producerId, (id, next) -> batch.isControl() ? next : Integer.valueOf(sequence + 1));
                 written.add(batch);

@@ -51,7 +51,7 @@ class PlacementPropertyTest {
             assertSpread(cluster, assignments(cluster), factor, brokers);
 
             List<PartitionRegistration> deleted = cluster.partitions("orders");
-            cluster.drain(brokers.remove(0));
+            cluster.drain(brokers.removeFirst());
             assertSpread(cluster, assignments(cluster), factor, brokers);
 
             ReplicaPlacement placement = new ReplicaPlacement(cluster.state.image());

@@ -33,7 +33,7 @@ final class SimulatedQuorum {
 
     final TreeMap<Integer, SimulatedLife> lives = new TreeMap<>();
     /** Links that carry nothing, each in one direction. */
-    final Set<Link> cut = new TreeSet<>(Comparator.comparing(Link::from).thenComparing(Link::to));
+    final Set<Link> cut = new TreeSet<>(Comparator.comparingInt(Link::from).thenComparingInt(Link::to));
 
     /** Nodes that are to leave the cluster for good, or have. */
     final Set<Integer> gone = new TreeSet<>();

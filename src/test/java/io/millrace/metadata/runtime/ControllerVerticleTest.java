@@ -162,7 +162,7 @@ class ControllerVerticleTest {
     void nodesAreRegisteredInCommitsOfTheirOwn() throws Exception {
         SlowOpening opening = new SlowOpening();
         ControllerVerticle verticle = deploy(opening);
-        var unused = new TopicService(verticle, controller).create(List.of(CreateTopic.withDefaults("a")), false);
+        var _ = new TopicService(verticle, controller).create(List.of(CreateTopic.withDefaults("a")), false);
         await(opening.told.future());
         Future<Outcome<Boolean>> second = verticle.submit(state -> register(2));
         Future<Outcome<Boolean>> third = verticle.submit(state -> register(3));

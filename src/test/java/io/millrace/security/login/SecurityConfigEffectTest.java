@@ -57,7 +57,7 @@ class SecurityConfigEffectTest {
 
     private final OAuthNode control;
 
-    private record Effect(Predicate<OAuthNode> isObserved, List<String> configs) {
+    record Effect(Predicate<OAuthNode> isObserved, List<String> configs) {
         Effect(Predicate<OAuthNode> isObserved, String... configs) {
             this(isObserved, List.of(configs));
         }

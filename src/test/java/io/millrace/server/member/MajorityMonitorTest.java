@@ -83,6 +83,6 @@ class MajorityMonitorTest {
                     List.of(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
             members.join(node, new UUID(node, node));
         }
-        var unused = majority.onImage(MetadataDelta.between(state.image(), state.image()));
+        var _ = majority.onImage(MetadataDelta.between(state.image(), state.image()));
     }
 }

@@ -108,7 +108,7 @@ public final class SimulatedNetwork {
                 return response.future();
             }
 
-            /** The pending requests time out instead, so that late responses are covered. */
+            // The pending requests time out instead, so that late responses are covered.
             @Override
             public void disconnect(int leader) {}
 

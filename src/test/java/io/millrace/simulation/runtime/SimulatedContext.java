@@ -108,6 +108,7 @@ final class SimulatedContext implements InvocationHandler {
         return null;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Object query(Object proxy, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {
             case "isRunningOnContext", "inThread" -> scheduler.current == this;

@@ -56,7 +56,7 @@ public final class PortKeys {
     static Map<String, String> inEnvironment(Map<String, String> variables, Map<String, ConfigKey> keys) {
         List<String> longestFirst = new ArrayList<>(keys.keySet());
         longestFirst.removeIf(key -> !OVERRIDABLE.matcher(key).matches());
-        longestFirst.sort(Comparator.comparing(String::length).reversed());
+        longestFirst.sort(Comparator.comparingInt(String::length).reversed());
         Map<String, String> found = new TreeMap<>();
         for (String variable : variables.keySet()) {
             if (variable.startsWith(VARIABLE)) {

@@ -24,7 +24,7 @@ public final class ListenerKeyNames {
         return Arrays.stream(listeners.split(",", -1))
                 .map(listener -> PortKeys.prefix(listener.strip().split("://", 2)[0]))
                 .filter(prefix -> dotted(name).startsWith(dotted(prefix)))
-                .max(Comparator.comparing(String::length))
+                .max(Comparator.comparingInt(String::length))
                 .map(prefix -> prefix + name.substring(prefix.length()).replaceFirst("^scram[._]sha[._]", "scram-sha-"))
                 .orElse(name);
     }

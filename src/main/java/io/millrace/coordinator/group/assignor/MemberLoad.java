@@ -22,7 +22,7 @@ final class MemberLoad {
     }
 
     void add(TopicId topic, int partition) {
-        partitions.computeIfAbsent(topic, unused -> new ArrayDeque<>()).addLast(partition);
+        partitions.computeIfAbsent(topic, _ -> new ArrayDeque<>()).addLast(partition);
         count++;
     }
 

@@ -30,7 +30,7 @@ public final class PartitionSet {
 
         /** Adds a partition, ignoring duplicates. */
         public Builder add(TopicId topic, int partition) {
-            byTopic.computeIfAbsent(topic, unused -> new TreeSet<>()).add(partition);
+            byTopic.computeIfAbsent(topic, _ -> new TreeSet<>()).add(partition);
             return this;
         }
 

@@ -93,7 +93,7 @@ public final class ConsumerProtocol {
     private static Map<String, List<Integer>> partitions(ByteBuffer in) {
         Map<String, List<Integer>> byTopic = new LinkedHashMap<>();
         for (int topics = count(in); topics > 0; topics--) {
-            List<Integer> numbers = byTopic.computeIfAbsent(string(in), unused -> new ArrayList<>());
+            List<Integer> numbers = byTopic.computeIfAbsent(string(in), _ -> new ArrayList<>());
             for (int left = count(in); left > 0; left--) {
                 numbers.add(in.getInt());
             }

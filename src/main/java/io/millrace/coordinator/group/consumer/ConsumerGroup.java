@@ -74,20 +74,20 @@ public final class ConsumerGroup implements Group {
     }
 
     public void apply(ConsumerGroupEvent event) {
-        if (event instanceof ConsumerGroupEvent.GroupEpoch group) {
-            groupEpoch = group.epoch();
-            metadataHash = group.metadataHash();
-        } else if (event instanceof ConsumerGroupEvent.TargetEpoch target) {
-            targetEpoch = target.epoch();
-            targetComputedMs = target.assignedMs();
-        } else if (event instanceof ConsumerGroupEvent.MemberSpecified member) {
-            applyMemberSpec(member);
-        } else if (event instanceof ConsumerGroupEvent.TargetAssigned target) {
-            upsertMember(target.memberId(), member -> member.with(target.target()));
-        } else if (event instanceof ConsumerGroupEvent.MemberProgressed progressed) {
-            applyCurrentAssignment(progressed);
-        } else {
-            applyTombstone(event);
+        switch (event) {
+            case ConsumerGroupEvent.GroupEpoch group -> {
+                groupEpoch = group.epoch();
+                metadataHash = group.metadataHash();
+            }
+            case ConsumerGroupEvent.TargetEpoch target -> {
+                targetEpoch = target.epoch();
+                targetComputedMs = target.assignedMs();
+            }
+            case ConsumerGroupEvent.MemberSpecified member -> applyMemberSpec(member);
+            case ConsumerGroupEvent.TargetAssigned target ->
+                upsertMember(target.memberId(), member -> member.with(target.target()));
+            case ConsumerGroupEvent.MemberProgressed progressed -> applyCurrentAssignment(progressed);
+            default -> applyTombstone(event);
         }
     }
 
@@ -120,7 +120,7 @@ public final class ConsumerGroup implements Group {
         release(event.memberId());
         upsertMember(event.memberId(), member -> member.with(event.progress()));
         event.progress().held().byTopic().forEach((topic, partitions) -> {
-            Map<Integer, String> ofTopic = partitionOwners.computeIfAbsent(topic, unused -> new HashMap<>());
+            Map<Integer, String> ofTopic = partitionOwners.computeIfAbsent(topic, _ -> new HashMap<>());
             partitions.forEach(partition -> ofTopic.put(partition, event.memberId()));
         });
     }

@@ -38,19 +38,19 @@ final class ConsumerGroupCodec {
     private ConsumerGroupCodec() {}
 
     static EncodedEvent encode(ConsumerGroupEvent event) {
-        if (event instanceof ConsumerGroupEvent.GroupEpoch group) {
-            return new EncodedEvent(key(GROUP, group), groupValue(group));
-        } else if (event instanceof ConsumerGroupEvent.MemberSpecified member) {
-            return new EncodedEvent(key(MEMBER, member, member.memberId()), specValue(member.spec()));
-        } else if (event instanceof ConsumerGroupEvent.TargetEpoch target) {
-            return new EncodedEvent(key(TARGET_EPOCH, target), targetEpochValue(target));
-        } else if (event instanceof ConsumerGroupEvent.TargetAssigned target) {
-            return new EncodedEvent(key(TARGET, target, target.memberId()), targetValue(target.target()));
-        } else if (event instanceof ConsumerGroupEvent.MemberProgressed member) {
-            return new EncodedEvent(
-                    key(CURRENT_ASSIGNMENT, member, member.memberId()), currentAssignmentValue(member.progress()));
-        }
-        return new EncodedEvent(tombstoneKey(event), null);
+        return switch (event) {
+            case ConsumerGroupEvent.GroupEpoch group -> new EncodedEvent(key(GROUP, group), groupValue(group));
+            case ConsumerGroupEvent.MemberSpecified member ->
+                new EncodedEvent(key(MEMBER, member, member.memberId()), specValue(member.spec()));
+            case ConsumerGroupEvent.TargetEpoch target ->
+                new EncodedEvent(key(TARGET_EPOCH, target), targetEpochValue(target));
+            case ConsumerGroupEvent.TargetAssigned target ->
+                new EncodedEvent(key(TARGET, target, target.memberId()), targetValue(target.target()));
+            case ConsumerGroupEvent.MemberProgressed member ->
+                new EncodedEvent(
+                        key(CURRENT_ASSIGNMENT, member, member.memberId()), currentAssignmentValue(member.progress()));
+            default -> new EncodedEvent(tombstoneKey(event), null);
+        };
     }
 
     private static ByteBuffer tombstoneKey(ConsumerGroupEvent event) {
@@ -239,7 +239,7 @@ final class ConsumerGroupCodec {
             List<Integer> numbers = reader.readArray(RecordReader::readInt);
             List<Integer> epochs = reader.endTagged(field -> field.readNullableArray(RecordReader::readInt))
                     .orElse(List.of());
-            Map<Integer, Integer> ofTopic = since.computeIfAbsent(topic, unused -> new HashMap<>());
+            Map<Integer, Integer> ofTopic = since.computeIfAbsent(topic, _ -> new HashMap<>());
             for (int index = 0; index < numbers.size(); index++) {
                 ofTopic.put(numbers.get(index), index < epochs.size() ? epochs.get(index) : memberEpoch);
             }

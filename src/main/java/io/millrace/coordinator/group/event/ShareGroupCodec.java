@@ -36,71 +36,73 @@ final class ShareGroupCodec {
     private ShareGroupCodec() {}
 
     static EncodedEvent encode(ShareGroupEvent event) {
-        if (event instanceof ShareGroupEvent.MemberSpecified member) {
-            ShareMemberSpec spec = member.spec();
-            return new EncodedEvent(
-                    key(MEMBER, event, member.memberId()),
-                    new RecordWriter(VERSION, true)
-                            .writeString(spec.rackId())
-                            .writeString(spec.client().clientId())
-                            .writeString(spec.client().clientHost())
-                            .writeArray(spec.topicNames(), RecordWriter::writeString)
-                            .end()
-                            .finish());
-        } else if (event instanceof ShareGroupEvent.GroupEpoch group) {
-            return new EncodedEvent(
-                    key(GROUP, event),
-                    new RecordWriter(VERSION, true)
-                            .writeInt(group.epoch())
-                            .writeLong(group.metadataHash())
-                            .end()
-                            .finish());
-        } else if (event instanceof ShareGroupEvent.TargetEpoch target) {
-            RecordWriter value = new RecordWriter(VERSION, true).writeInt(target.epoch());
-            return new EncodedEvent(
-                    key(TARGET_EPOCH, event),
-                    (target.assignedMs() == 0
-                                    ? value.end()
-                                    : value.endTagged(target.assignedMs(), RecordWriter::writeLong))
-                            .finish());
-        } else if (event instanceof ShareGroupEvent.TargetAssigned target) {
-            return new EncodedEvent(
-                    key(TARGET, event, target.memberId()),
-                    write(new RecordWriter(VERSION, true), target.target())
-                            .end()
-                            .finish());
-        } else if (event instanceof ShareGroupEvent.MemberTold told) {
-            RecordWriter value = new RecordWriter(VERSION, true)
-                    .writeInt(told.epoch())
-                    .writeInt(told.previousEpoch())
-                    .writeByte(ReconciliationState.STABLE.code());
-            return new EncodedEvent(
-                    key(CURRENT_ASSIGNMENT, event, told.memberId()),
-                    write(value, told.assigned()).end().finish());
-        } else if (event instanceof ShareGroupEvent.StatesKept states) {
-            return new EncodedEvent(
-                    key(STATE_PARTITION_METADATA, event),
-                    new RecordWriter(VERSION, true)
-                            .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
-                            .writeArray(states.initialized(), ShareGroupCodec::write)
-                            .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
-                            .end()
-                            .finish());
-        }
-        return new EncodedEvent(tombstoneKey(event), null);
+        return switch (event) {
+            case ShareGroupEvent.MemberSpecified member -> {
+                ShareMemberSpec spec = member.spec();
+                yield new EncodedEvent(
+                        key(MEMBER, event, member.memberId()),
+                        new RecordWriter(VERSION, true)
+                                .writeString(spec.rackId())
+                                .writeString(spec.client().clientId())
+                                .writeString(spec.client().clientHost())
+                                .writeArray(spec.topicNames(), RecordWriter::writeString)
+                                .end()
+                                .finish());
+            }
+            case ShareGroupEvent.GroupEpoch group ->
+                new EncodedEvent(
+                        key(GROUP, event),
+                        new RecordWriter(VERSION, true)
+                                .writeInt(group.epoch())
+                                .writeLong(group.metadataHash())
+                                .end()
+                                .finish());
+            case ShareGroupEvent.TargetEpoch target -> {
+                RecordWriter value = new RecordWriter(VERSION, true).writeInt(target.epoch());
+                yield new EncodedEvent(
+                        key(TARGET_EPOCH, event),
+                        (target.assignedMs() == 0
+                                        ? value.end()
+                                        : value.endTagged(target.assignedMs(), RecordWriter::writeLong))
+                                .finish());
+            }
+            case ShareGroupEvent.TargetAssigned target ->
+                new EncodedEvent(
+                        key(TARGET, event, target.memberId()),
+                        write(new RecordWriter(VERSION, true), target.target())
+                                .end()
+                                .finish());
+            case ShareGroupEvent.MemberTold told -> {
+                RecordWriter value = new RecordWriter(VERSION, true)
+                        .writeInt(told.epoch())
+                        .writeInt(told.previousEpoch())
+                        .writeByte(ReconciliationState.STABLE.code());
+                yield new EncodedEvent(
+                        key(CURRENT_ASSIGNMENT, event, told.memberId()),
+                        write(value, told.assigned()).end().finish());
+            }
+            case ShareGroupEvent.StatesKept states ->
+                new EncodedEvent(
+                        key(STATE_PARTITION_METADATA, event),
+                        new RecordWriter(VERSION, true)
+                                .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
+                                .writeArray(states.initialized(), ShareGroupCodec::write)
+                                .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
+                                .end()
+                                .finish());
+            default -> new EncodedEvent(tombstoneKey(event), null);
+        };
     }
 
     private static ByteBuffer tombstoneKey(ShareGroupEvent event) {
-        if (event instanceof ShareGroupEvent.MemberForgotten member) {
-            return key(MEMBER, event, member.memberId());
-        } else if (event instanceof ShareGroupEvent.MemberTargetForgotten target) {
-            return key(TARGET, event, target.memberId());
-        } else if (event instanceof ShareGroupEvent.MemberToldForgotten told) {
-            return key(CURRENT_ASSIGNMENT, event, told.memberId());
-        } else if (event instanceof ShareGroupEvent.GroupForgotten) {
-            return key(GROUP, event);
-        }
-        return key(event instanceof ShareGroupEvent.TargetForgotten ? TARGET_EPOCH : STATE_PARTITION_METADATA, event);
+        return switch (event) {
+            case ShareGroupEvent.MemberForgotten member -> key(MEMBER, event, member.memberId());
+            case ShareGroupEvent.MemberTargetForgotten target -> key(TARGET, event, target.memberId());
+            case ShareGroupEvent.MemberToldForgotten told -> key(CURRENT_ASSIGNMENT, event, told.memberId());
+            case ShareGroupEvent.GroupForgotten _ -> key(GROUP, event);
+            default ->
+                key(event instanceof ShareGroupEvent.TargetForgotten ? TARGET_EPOCH : STATE_PARTITION_METADATA, event);
+        };
     }
 
     private static ByteBuffer key(int kind, ShareGroupEvent event) {

@@ -41,44 +41,43 @@ final class StreamsGroupCodec {
     private StreamsGroupCodec() {}
 
     static EncodedEvent encode(StreamsGroupEvent event) {
-        if (event instanceof StreamsGroupEvent.GroupEpoch group) {
-            return new EncodedEvent(key(GROUP, event), value(group));
-        } else if (event instanceof StreamsGroupEvent.TopologyStored stored) {
-            return new EncodedEvent(
-                    key(TOPOLOGY, event),
-                    StreamsTopologyCodec.write(new RecordWriter(VERSION, true), stored.topology())
-                            .finish());
-        } else if (event instanceof StreamsGroupEvent.MemberSpecified member) {
-            return new EncodedEvent(key(MEMBER, event, member.memberId()), value(member.spec()));
-        } else if (event instanceof StreamsGroupEvent.TargetEpoch target) {
-            RecordWriter value = new RecordWriter(VERSION, true).writeInt(target.epoch());
-            if (target.assignedMs() != 0) {
-                value.tagged(0, target.assignedMs(), RecordWriter::writeLong);
+        return switch (event) {
+            case StreamsGroupEvent.GroupEpoch group -> new EncodedEvent(key(GROUP, event), value(group));
+            case StreamsGroupEvent.TopologyStored stored ->
+                new EncodedEvent(
+                        key(TOPOLOGY, event),
+                        StreamsTopologyCodec.write(new RecordWriter(VERSION, true), stored.topology())
+                                .finish());
+            case StreamsGroupEvent.MemberSpecified member ->
+                new EncodedEvent(key(MEMBER, event, member.memberId()), value(member.spec()));
+            case StreamsGroupEvent.TargetEpoch target -> {
+                RecordWriter value = new RecordWriter(VERSION, true).writeInt(target.epoch());
+                if (target.assignedMs() != 0) {
+                    value.tagged(0, target.assignedMs(), RecordWriter::writeLong);
+                }
+                yield new EncodedEvent(key(TARGET_EPOCH, event), value.end().finish());
             }
-            return new EncodedEvent(key(TARGET_EPOCH, event), value.end().finish());
-        } else if (event instanceof StreamsGroupEvent.TargetAssigned target) {
-            return new EncodedEvent(
-                    key(TARGET, event, target.memberId()),
-                    TasksCodec.write(new RecordWriter(VERSION, true), target.target())
-                            .end()
-                            .finish());
-        } else if (event instanceof StreamsGroupEvent.MemberProgressed member) {
-            return new EncodedEvent(key(CURRENT_ASSIGNMENT, event, member.memberId()), value(member.progress()));
-        }
-        return new EncodedEvent(tombstoneKey(event), null);
+            case StreamsGroupEvent.TargetAssigned target ->
+                new EncodedEvent(
+                        key(TARGET, event, target.memberId()),
+                        TasksCodec.write(new RecordWriter(VERSION, true), target.target())
+                                .end()
+                                .finish());
+            case StreamsGroupEvent.MemberProgressed member ->
+                new EncodedEvent(key(CURRENT_ASSIGNMENT, event, member.memberId()), value(member.progress()));
+            default -> new EncodedEvent(tombstoneKey(event), null);
+        };
     }
 
     private static ByteBuffer tombstoneKey(StreamsGroupEvent event) {
-        if (event instanceof StreamsGroupEvent.MemberForgotten member) {
-            return key(MEMBER, event, member.memberId());
-        } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
-            return key(TARGET, event, target.memberId());
-        } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
-            return key(CURRENT_ASSIGNMENT, event, progress.memberId());
-        } else if (event instanceof StreamsGroupEvent.TargetForgotten) {
-            return key(TARGET_EPOCH, event);
-        }
-        return key(event instanceof StreamsGroupEvent.TopologyForgotten ? TOPOLOGY : GROUP, event);
+        return switch (event) {
+            case StreamsGroupEvent.MemberForgotten member -> key(MEMBER, event, member.memberId());
+            case StreamsGroupEvent.MemberTargetForgotten target -> key(TARGET, event, target.memberId());
+            case StreamsGroupEvent.MemberProgressForgotten progress ->
+                key(CURRENT_ASSIGNMENT, event, progress.memberId());
+            case StreamsGroupEvent.TargetForgotten _ -> key(TARGET_EPOCH, event);
+            default -> key(event instanceof StreamsGroupEvent.TopologyForgotten ? TOPOLOGY : GROUP, event);
+        };
     }
 
     private static ByteBuffer key(int kind, StreamsGroupEvent event) {

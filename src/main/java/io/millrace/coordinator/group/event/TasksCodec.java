@@ -41,7 +41,7 @@ final class TasksCodec {
 
     private static RecordWriter write(RecordWriter writer, SortedSet<TaskId> tasks, Map<TaskId, Integer> since) {
         SortedMap<String, List<TaskId>> parts = new TreeMap<>();
-        tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new ArrayList<>())
+        tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), _ -> new ArrayList<>())
                 .add(task));
         return writer.writeArray(parts.entrySet(), (out, part) -> {
             out.writeString(part.getKey())

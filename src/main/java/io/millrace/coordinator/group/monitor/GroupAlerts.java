@@ -50,7 +50,7 @@ public final class GroupAlerts {
 
     private void updateAlert(String groupId, GroupFinding finding, boolean isRaised, int limit, long nowMs) {
         Kind kind = finding.kind();
-        Map<String, GroupAlert> ofKind = active.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+        Map<String, GroupAlert> ofKind = active.computeIfAbsent(kind, _ -> new LinkedHashMap<>());
         GroupAlert before = ofKind.get(groupId);
         if (!isRaised && before != null) {
             ofKind.remove(groupId);
@@ -101,7 +101,7 @@ public final class GroupAlerts {
         }
 
         private Hysteresis condition(Kind kind, AlertRules rules) {
-            return conditions.computeIfAbsent(kind, unused -> new Hysteresis(rules.clearAfterMs()));
+            return conditions.computeIfAbsent(kind, _ -> new Hysteresis(rules.clearAfterMs()));
         }
     }
 }

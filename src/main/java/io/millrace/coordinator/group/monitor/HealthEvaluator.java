@@ -273,6 +273,6 @@ final class HealthEvaluator {
     }
 
     private PartitionProgress progress(PartitionLag partition) {
-        return partitions.computeIfAbsent(partition.partition(), unused -> new PartitionProgress());
+        return partitions.computeIfAbsent(partition.partition(), _ -> new PartitionProgress());
     }
 }

@@ -61,11 +61,11 @@ public final class MonitoredGroups {
      */
     public void observe(int shard, GroupLag check, boolean alerting) {
         String groupId = check.groupId();
-        idsByShard.computeIfAbsent(shard, unused -> new HashSet<>()).add(groupId);
+        idsByShard.computeIfAbsent(shard, _ -> new HashSet<>()).add(groupId);
         boolean isTracked = tracked.offer(check);
         GroupLag group = isTracked && alerting
                 ? evaluators
-                        .computeIfAbsent(groupId, unused -> new HealthEvaluator(rules))
+                        .computeIfAbsent(groupId, _ -> new HealthEvaluator(rules))
                         .evaluate(check)
                 : evaluateOnce(check, alerting);
         GroupSummary summary = GroupSummary.of(group);

@@ -6,6 +6,7 @@ import io.millrace.coordinator.group.event.CommittedOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,7 +92,7 @@ final class PendingOffsets {
         coordinatorEpochs.put(producerId, coordinatorEpoch);
         OpenTransaction open = byProducer.remove(producerId);
         if (open == null) {
-            return Set.of();
+            return new HashSet<>();
         }
         Set<String> groupIds = new LinkedHashSet<>();
         open.offsets().forEach((place, pending) -> {

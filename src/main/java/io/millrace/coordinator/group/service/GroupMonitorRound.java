@@ -165,10 +165,7 @@ final class GroupMonitorRound {
     private void observe(int shard, GroupLag group) {
         monitored.observe(shard, group, reader.expectsConsumers(group));
         if (reader.isIncomplete(group)) {
-            carryOver
-                    .retries()
-                    .computeIfAbsent(shard, unused -> new ArrayList<>())
-                    .add(group.groupId());
+            carryOver.retries().computeIfAbsent(shard, _ -> new ArrayList<>()).add(group.groupId());
         }
     }
 }

@@ -80,33 +80,37 @@ public final class ShareGroup implements Group {
 
     public void apply(ShareGroupEvent event) {
         fullyInitialized = false;
-        if (event instanceof ShareGroupEvent.MemberSpecified member) {
-            subscriptions.add(member.spec().topicNames());
-            member(member.memberId())
-                    .ifPresent(before -> subscriptions.remove(before.spec().topicNames()));
-            updateMember(member.memberId(), before -> before.with(member.spec()));
-        } else if (event instanceof ShareGroupEvent.GroupEpoch group) {
-            groupEpoch = group.epoch();
-            metadataHash = group.metadataHash();
-        } else if (event instanceof ShareGroupEvent.TargetEpoch target) {
-            targetEpoch = target.epoch();
-            targetComputedMs = target.assignedMs();
-        } else if (event instanceof ShareGroupEvent.TargetAssigned target) {
-            updateMember(target.memberId(), before -> before.withTarget(target.target()));
-        } else if (event instanceof ShareGroupEvent.MemberTold told) {
-            updateMember(
-                    told.memberId(),
-                    before -> before.withAssignment(told.epoch(), told.previousEpoch(), told.assigned()));
-        } else if (event instanceof ShareGroupEvent.StatesKept kept) {
-            initialized.clear();
-            kept.initialized().forEach(topic -> initialized.put(topic.topicId(), topic));
-            initializedBytes = kept.initialized().stream()
-                    .mapToLong(topic -> TOPIC_BYTES
-                            + HeapSizes.of(topic.name())
-                            + (long) topic.partitions().size() * PARTITION_BYTES)
-                    .sum();
-        } else {
-            applyTombstone(event);
+        switch (event) {
+            case ShareGroupEvent.MemberSpecified member -> {
+                subscriptions.add(member.spec().topicNames());
+                member(member.memberId())
+                        .ifPresent(before -> subscriptions.remove(before.spec().topicNames()));
+                updateMember(member.memberId(), before -> before.with(member.spec()));
+            }
+            case ShareGroupEvent.GroupEpoch group -> {
+                groupEpoch = group.epoch();
+                metadataHash = group.metadataHash();
+            }
+            case ShareGroupEvent.TargetEpoch target -> {
+                targetEpoch = target.epoch();
+                targetComputedMs = target.assignedMs();
+            }
+            case ShareGroupEvent.TargetAssigned target ->
+                updateMember(target.memberId(), before -> before.withTarget(target.target()));
+            case ShareGroupEvent.MemberTold told ->
+                updateMember(
+                        told.memberId(),
+                        before -> before.withAssignment(told.epoch(), told.previousEpoch(), told.assigned()));
+            case ShareGroupEvent.StatesKept kept -> {
+                initialized.clear();
+                kept.initialized().forEach(topic -> initialized.put(topic.topicId(), topic));
+                initializedBytes = kept.initialized().stream()
+                        .mapToLong(topic -> TOPIC_BYTES
+                                + HeapSizes.of(topic.name())
+                                + (long) topic.partitions().size() * PARTITION_BYTES)
+                        .sum();
+            }
+            default -> applyTombstone(event);
         }
     }
 

@@ -129,7 +129,7 @@ final class PartitionCounts {
         }
         int count = telling.isEmpty()
                 ? own.values().stream().mapToInt(Integer::intValue).max().orElse(0)
-                : telling.get(telling.firstKey());
+                : telling.sequencedValues().getFirst();
         own.keySet().forEach(topic -> resolved.put(topic, count));
         return Optional.empty();
     }

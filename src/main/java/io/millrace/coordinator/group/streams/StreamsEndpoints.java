@@ -46,9 +46,7 @@ final class StreamsEndpoints {
                         .map(TopicCatalog.Topic::partitionCount)
                         .orElse(0);
                 if (task.partition() < count) {
-                    partitions
-                            .computeIfAbsent(topic, unused -> new ArrayList<>())
-                            .add(task.partition());
+                    partitions.computeIfAbsent(topic, _ -> new ArrayList<>()).add(task.partition());
                 }
             }
         }

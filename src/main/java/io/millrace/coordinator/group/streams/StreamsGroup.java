@@ -61,22 +61,23 @@ public final class StreamsGroup implements Group {
     }
 
     public void apply(StreamsGroupEvent event) {
-        if (event instanceof StreamsGroupEvent.GroupEpoch group) {
-            epochEvent = group;
-        } else if (event instanceof StreamsGroupEvent.TopologyStored stored) {
-            topology = Optional.of(stored.topology());
-            topologyBytes = GroupSizes.of(stored.topology());
-        } else if (event instanceof StreamsGroupEvent.TargetEpoch target) {
-            targetEpoch = target.epoch();
-            targetComputedMs = target.assignedMs();
-        } else if (event instanceof StreamsGroupEvent.MemberSpecified member) {
-            updateMember(member.memberId(), before -> before.with(member.spec()));
-        } else if (event instanceof StreamsGroupEvent.TargetAssigned target) {
-            updateMember(target.memberId(), before -> before.with(target.target()));
-        } else if (event instanceof StreamsGroupEvent.MemberProgressed member) {
-            updateMember(member.memberId(), before -> before.with(member.progress()));
-        } else {
-            applyTombstone(event);
+        switch (event) {
+            case StreamsGroupEvent.GroupEpoch group -> epochEvent = group;
+            case StreamsGroupEvent.TopologyStored stored -> {
+                topology = Optional.of(stored.topology());
+                topologyBytes = GroupSizes.of(stored.topology());
+            }
+            case StreamsGroupEvent.TargetEpoch target -> {
+                targetEpoch = target.epoch();
+                targetComputedMs = target.assignedMs();
+            }
+            case StreamsGroupEvent.MemberSpecified member ->
+                updateMember(member.memberId(), before -> before.with(member.spec()));
+            case StreamsGroupEvent.TargetAssigned target ->
+                updateMember(target.memberId(), before -> before.with(target.target()));
+            case StreamsGroupEvent.MemberProgressed member ->
+                updateMember(member.memberId(), before -> before.with(member.progress()));
+            default -> applyTombstone(event);
         }
     }
 

@@ -53,7 +53,7 @@ final class StreamsTargets {
     private static Map<String, Map<TaskId, Long>> statesByProcess(StreamsGroup group) {
         Map<String, Map<TaskId, Long>> states = new HashMap<>();
         for (StreamsMember member : group.members()) {
-            Map<TaskId, Long> own = states.computeIfAbsent(member.spec().processId(), unused -> new HashMap<>());
+            Map<TaskId, Long> own = states.computeIfAbsent(member.spec().processId(), _ -> new HashMap<>());
             group.softState()
                     .offsets(member.memberId())
                     .forEach((task, offset) -> own.merge(task, Math.max(0, offset), Math::max));

@@ -29,7 +29,7 @@ final class TaskHolders {
     }
 
     private void addHolder(TaskId task, StateHolder copy) {
-        stateHolders.computeIfAbsent(task, unused -> new HashSet<>(2)).add(copy);
+        stateHolders.computeIfAbsent(task, _ -> new HashSet<>(2)).add(copy);
     }
 
     /** Returns whether no other member runs the task and no other member of the same process has its state open. */

@@ -87,7 +87,7 @@ final class BackupCopy {
                 - logBytes.values().stream().mapToLong(Long::longValue).sum();
         freeBytes.merge(disks.get(logDirs.get(0)), -otherBytes, Long::sum);
         List<String> largestFirst = new ArrayList<>(logBytes.keySet());
-        largestFirst.sort(Comparator.comparing((String name) -> -logBytes.getOrDefault(name, 0L)));
+        largestFirst.sort(Comparator.comparingLong((String name) -> -logBytes.getOrDefault(name, 0L)));
         for (String name : largestFirst) {
             Path home = logDirs.stream()
                     .max(Comparator.comparing(directory -> freeBytes.getOrDefault(disks.get(directory), 0L)))

@@ -50,37 +50,32 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
     private <R> R handle(DecisionBuilder<TableEvent> decisionBuilder, Command<R> command) {
-        if (command instanceof FindTable find) {
-            return (R) table(find.topic());
-        } else if (command instanceof CreateTable begin) {
-            return (R) createTable(decisionBuilder, begin);
-        } else if (command instanceof Append append) {
-            return (R) applyChange(decisionBuilder, append.topic(), commit -> commit.append(append));
-        } else if (command instanceof SkipOffsets skip) {
-            return (R) applyChange(decisionBuilder, skip.topic(), commit -> {
-                commit.skip(skip.startOffsets());
-                return Optional.empty();
-            });
-        } else if (command instanceof SetExpectedColumns expect) {
-            return (R) applyChange(decisionBuilder, expect.topic(), commit -> {
-                commit.setExpectedColumns(expect);
-                return Optional.empty();
-            });
-        } else if (command instanceof Replace replace) {
-            return (R) applyChange(decisionBuilder, replace.topic(), commit -> commit.replace(replace));
-        } else if (command instanceof CleanUp tidy) {
-            return (R) applyChange(decisionBuilder, tidy.topic(), commit -> {
-                new TableCleanup(decisionBuilder, commit).cleanUp(tidy);
-                return Optional.empty();
-            });
-        } else if (command instanceof Drop drop) {
-            return (R) drop(decisionBuilder, drop.topic());
-        } else if (command instanceof Adopt adopt) {
-            return (R) adopt(decisionBuilder, adopt);
-        } else if (command instanceof Release release) {
-            return (R) Boolean.valueOf(release(decisionBuilder, release));
-        }
-        return (R) all();
+        return switch (command) {
+            case FindTable find -> (R) table(find.topic());
+            case CreateTable begin -> (R) createTable(decisionBuilder, begin);
+            case Append append -> (R) applyChange(decisionBuilder, append.topic(), commit -> commit.append(append));
+            case SkipOffsets skip ->
+                (R) applyChange(decisionBuilder, skip.topic(), commit -> {
+                    commit.skip(skip.startOffsets());
+                    return Optional.empty();
+                });
+            case SetExpectedColumns expect ->
+                (R) applyChange(decisionBuilder, expect.topic(), commit -> {
+                    commit.setExpectedColumns(expect);
+                    return Optional.empty();
+                });
+            case Replace replace ->
+                (R) applyChange(decisionBuilder, replace.topic(), commit -> commit.replace(replace));
+            case CleanUp tidy ->
+                (R) applyChange(decisionBuilder, tidy.topic(), commit -> {
+                    new TableCleanup(decisionBuilder, commit).cleanUp(tidy);
+                    return Optional.empty();
+                });
+            case Drop drop -> (R) drop(decisionBuilder, drop.topic());
+            case Adopt adopt -> (R) adopt(decisionBuilder, adopt);
+            case Release release -> (R) Boolean.valueOf(release(decisionBuilder, release));
+            default -> (R) all();
+        };
     }
 
     private List<TopicTable> all() {

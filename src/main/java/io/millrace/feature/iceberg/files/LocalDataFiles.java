@@ -315,7 +315,7 @@ public final class LocalDataFiles {
 
     private static List<String> names(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<String> names = new ArrayList<>();
         try (Stream<Path> children = Files.list(folder)) {

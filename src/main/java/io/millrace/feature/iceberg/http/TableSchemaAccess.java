@@ -48,7 +48,7 @@ public final class TableSchemaAccess {
     }
 
     Future<Boolean> allows(CallerPermissions callerPermissions, TopicTable table) {
-        if (callerPermissions.access() == Access.ALLOW_ALL) {
+        if (Access.ALLOW_ALL.equals(callerPermissions.access())) {
             return Future.succeededFuture(true);
         }
         if (!canReadConfiguredSubjects(callerPermissions, table)) {

@@ -54,22 +54,25 @@ final class FileSchema {
         int ownDefinition = definition + (column.required() ? 0 : 1);
         ColumnType type = column.type();
         path.addLast(column.name());
-        if (type instanceof Struct struct) {
-            element(column, struct.columns().size());
-            thrift.i32(9, column.id()).end();
-            struct.columns().forEach(part -> add(part, ownDefinition, repetition));
-        } else if (type instanceof ListOf list) {
-            element(column, 1);
-            thrift.i32(6, LIST_CONVERTED).i32(9, column.id());
-            thrift.begin(10).emptyStruct(LIST_LOGICAL).end().end();
-            repeated("list", List.of(list.element()), ownDefinition, repetition);
-        } else if (type instanceof MapOf map) {
-            element(column, 1);
-            thrift.i32(6, MAP_CONVERTED).i32(9, column.id());
-            thrift.begin(10).emptyStruct(MAP_LOGICAL).end().end();
-            repeated("key_value", List.of(map.key(), map.value()), ownDefinition, repetition);
-        } else {
-            leaf(column, ownDefinition, repetition);
+        switch (type) {
+            case Struct struct -> {
+                element(column, struct.columns().size());
+                thrift.i32(9, column.id()).end();
+                struct.columns().forEach(part -> add(part, ownDefinition, repetition));
+            }
+            case ListOf list -> {
+                element(column, 1);
+                thrift.i32(6, LIST_CONVERTED).i32(9, column.id());
+                thrift.begin(10).emptyStruct(LIST_LOGICAL).end().end();
+                repeated("list", List.of(list.element()), ownDefinition, repetition);
+            }
+            case MapOf map -> {
+                element(column, 1);
+                thrift.i32(6, MAP_CONVERTED).i32(9, column.id());
+                thrift.begin(10).emptyStruct(MAP_LOGICAL).end().end();
+                repeated("key_value", List.of(map.key(), map.value()), ownDefinition, repetition);
+            }
+            default -> leaf(column, ownDefinition, repetition);
         }
         path.removeLast();
     }

@@ -128,7 +128,7 @@ public final class MirrorConfigSync {
         all.putAll(wanted);
         if (wanted.isEmpty() || validation.apply(all).isEmpty()) {
             configs.putAll(wanted);
-            return Map.of();
+            return new HashMap<>();
         }
         Map<String, String> rejected = new TreeMap<>();
         for (int pass = 0; pass < 2; pass++) {

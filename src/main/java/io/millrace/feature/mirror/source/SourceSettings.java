@@ -96,7 +96,7 @@ record SourceSettings(MirrorLink link, Optional<Path> directory, SaslPlugins plu
         try {
             return new HashMap<>(PropertiesFile.read(file));
         } catch (NoSuchFileException none) {
-            return Map.of();
+            return new HashMap<>();
         } catch (IOException unreadable) {
             throw new ConfigException("Failed to read the properties file " + file + " on this broker: " + unreadable);
         }

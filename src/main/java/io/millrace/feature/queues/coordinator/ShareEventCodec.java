@@ -187,15 +187,16 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         Body(RecordReader body) {
             runs = new ArrayList<>(body.readArray(ShareEventCodec::run));
             body.endEachTagged(tag -> {
-                if (tag == COMPLETED_TAG) {
-                    settledCount = body.readInt();
-                } else if (tag == TOTALS_TAG) {
-                    totals = Optional.of(new ShareTotals(body.readLong(), body.readLong()));
-                } else if (tag == COMPACTED_TAG) {
-                    totals = totals.map(counts -> counts.withCompactedBelow(Optional.of(body.readLong())));
-                } else if (tag == UNLISTED_TAG) {
-                    unlistedOffset = body.readLong();
-                    runs.addAll(body.readArray(ShareEventCodec::run));
+                switch (tag) {
+                    case COMPLETED_TAG -> settledCount = body.readInt();
+                    case TOTALS_TAG -> totals = Optional.of(new ShareTotals(body.readLong(), body.readLong()));
+                    case COMPACTED_TAG ->
+                        totals = totals.map(counts -> counts.withCompactedBelow(Optional.of(body.readLong())));
+                    case UNLISTED_TAG -> {
+                        unlistedOffset = body.readLong();
+                        runs.addAll(body.readArray(ShareEventCodec::run));
+                    }
+                    default -> {}
                 }
             });
         }

@@ -27,7 +27,7 @@ public final class ShareStateCorrection implements Correction {
     private final Map<PartitionId, Long> ends;
     private final Map<ShareKey, Progress> shares = new TreeMap<>(Comparator.comparing(ShareKey::groupId)
             .thenComparing(key -> key.topicId().toString())
-            .thenComparing(ShareKey::partition));
+            .thenComparingInt(ShareKey::partition));
 
     private long lastTimestampMs = RecordBatch.NO_TIMESTAMP;
 

@@ -82,7 +82,7 @@ public final class AclReader {
             });
             acls.add(new Acl(node.line(), entry));
         }
-        return acls;
+        return List.copyOf(acls);
     }
 
     private static Acl membership(YamlNode role, String principal) {

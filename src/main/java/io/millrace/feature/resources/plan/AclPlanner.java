@@ -22,8 +22,6 @@ import java.util.Set;
 /** Plans ACLs and role memberships. Confined to the planner. */
 final class AclPlanner {
     private static final RoutePermission DESCRIBE = RoutePermission.onCluster(Operation.DESCRIBE);
-    private static final String LOCKOUT =
-            "After the ACL changes of this plan, you (%s) will be locked out of changing users and ACLs.";
 
     private final Draft draft;
     private final AclAuthorizer authorizer;
@@ -100,7 +98,12 @@ final class AclPlanner {
                 && !authorizer.withAcls(acls).of(caller).allowsOnCluster(Operation.ALTER);
         if (locksOut) {
             int last = changes.size() - 1;
-            changes.set(last, changes.get(last).withWarnings(List.of(LOCKOUT.formatted(caller.principal()))));
+            changes.set(
+                    last,
+                    changes.get(last)
+                            .withWarnings(List.of(
+                                    "After the ACL changes of this plan, you (%s) will be locked out of changing users and ACLs."
+                                            .formatted(caller.principal()))));
         }
         changes.forEach(draft::add);
     }

@@ -115,6 +115,6 @@ final class TopicPruner {
         if (hiddenViews > 0) {
             losses.add("This also deletes " + Amounts.count(hiddenViews, "view") + " that the plan does not list.");
         }
-        return losses;
+        return List.copyOf(losses);
     }
 }

@@ -19,7 +19,7 @@ final class DefaultValues {
     private DefaultValues() {}
 
     static JsonNode tree(@Nullable Object value) {
-        if (value == null || value == JsonProperties.NULL_VALUE) {
+        if (value == null || JsonProperties.NULL_VALUE.equals(value)) {
             return NODES.nullNode();
         } else if (value instanceof Map<?, ?> map) {
             ObjectNode object = NODES.objectNode();

@@ -66,7 +66,7 @@ public final class RegistrySettings {
         if (key.isEmpty()) {
             return;
         }
-        Set<String> known = keys.computeIfAbsent(subject, unused -> ConcurrentHashMap.newKeySet());
+        Set<String> known = keys.computeIfAbsent(subject, _ -> ConcurrentHashMap.newKeySet());
         if (isThere) {
             known.add(key);
         } else {

@@ -52,24 +52,21 @@ public final class SchemaCatalog {
      * @param offset the record's offset, or -1 if it is not used to read schema texts
      */
     public void apply(SchemaEvent event, long offset) {
-        if (event instanceof SchemaEvent.VersionWritten written) {
-            put(SchemaVersion.of(written, offset));
-        } else if (event instanceof SchemaEvent.VersionRemoved removed) {
-            remove(removed.subject(), removed.version());
-        } else if (event instanceof SchemaEvent.SubjectSoftDeleted hidden) {
-            softDelete(hidden.subject(), hidden.lastVersion());
-        } else if (event instanceof SchemaEvent.SubjectCleared cleared) {
-            clear(cleared.subject());
-        } else if (event instanceof SchemaEvent.ContextSet known) {
-            if (known.exists()) {
-                contexts.add(known.context());
-            } else {
-                contexts.remove(known.context());
+        switch (event) {
+            case SchemaEvent.VersionWritten written -> put(SchemaVersion.of(written, offset));
+            case SchemaEvent.VersionRemoved removed -> remove(removed.subject(), removed.version());
+            case SchemaEvent.SubjectSoftDeleted hidden -> softDelete(hidden.subject(), hidden.lastVersion());
+            case SchemaEvent.SubjectCleared cleared -> clear(cleared.subject());
+            case SchemaEvent.ContextSet known -> {
+                if (known.exists()) {
+                    contexts.add(known.context());
+                } else {
+                    contexts.remove(known.context());
+                }
             }
-        } else if (event instanceof SchemaEvent.HighestIds given) {
-            given.highest().forEach((context, id) -> highestIds.merge(context, id, Math::max));
-        } else {
-            settings.apply(event);
+            case SchemaEvent.HighestIds given ->
+                given.highest().forEach((context, id) -> highestIds.merge(context, id, Math::max));
+            default -> settings.apply(event);
         }
     }
 
@@ -94,7 +91,7 @@ public final class SchemaCatalog {
         SubjectVersion referrer = new SubjectVersion(version.subject(), version.version());
         referents(version)
                 .forEach(referent -> referrers
-                        .computeIfAbsent(referent, unused -> new ConcurrentSkipListSet<>())
+                        .computeIfAbsent(referent, _ -> new ConcurrentSkipListSet<>())
                         .add(referrer));
     }
 

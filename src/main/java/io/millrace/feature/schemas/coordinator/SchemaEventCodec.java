@@ -40,43 +40,43 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
 
     @Override
     public EncodedEvent encode(SchemaEvent event) {
-        if (event instanceof SchemaEvent.VersionWritten written) {
-            return record(versionKey(written.subject(), written.version()), value(written));
-        } else if (event instanceof SchemaEvent.VersionRemoved removed) {
-            return record(versionKey(removed.subject(), removed.version()), null);
-        } else if (event instanceof SchemaEvent.NonCanonicalKeyRemoved removed) {
-            return new EncodedEvent(ByteBuffer.wrap(removed.key().getBytes(StandardCharsets.UTF_8)), null);
-        } else if (event instanceof SchemaEvent.SubjectSoftDeleted hidden) {
-            return record(
-                    key("DELETE_SUBJECT", hidden.subject()),
-                    object("subject", hidden.subject().toString(), "version", hidden.lastVersion()));
-        } else if (event instanceof SchemaEvent.SoftDeletionRemoved removed) {
-            return record(key("DELETE_SUBJECT", removed.subject()), null);
-        } else if (event instanceof SchemaEvent.SubjectCleared cleared) {
-            return record(key("CLEAR_SUBJECT", cleared.subject()), subjectFields(cleared.subject()));
-        } else if (event instanceof SchemaEvent.ConfigSet configured) {
-            return withOriginalKey(
-                    configured.nonCanonicalKey(),
-                    record(key("CONFIG", configured.subject()), with(configured.subject(), configured.settings())));
-        } else if (event instanceof SchemaEvent.ModeSet set) {
-            return withOriginalKey(
-                    set.nonCanonicalKey(),
-                    record(
-                            key("MODE", set.subject()),
-                            set.mode() == null
-                                    ? null
-                                    : with(
-                                            set.subject(),
-                                            object("mode", set.mode().name()))));
-        } else if (event instanceof SchemaEvent.ContextSet known) {
-            Map<String, @Nullable Object> value = object("tenant", TENANT, "context", known.context());
-            Map<String, @Nullable Object> key = object("keytype", "CONTEXT");
-            key.putAll(value);
-            key.put("magic", 0);
-            return record(key, known.exists() ? value : null);
-        }
-        return record(
-                object("keytype", "NOOP", "magic", 0), object(HIGHEST_IDS, ((SchemaEvent.HighestIds) event).highest()));
+        return switch (event) {
+            case SchemaEvent.VersionWritten written ->
+                record(versionKey(written.subject(), written.version()), value(written));
+            case SchemaEvent.VersionRemoved removed -> record(versionKey(removed.subject(), removed.version()), null);
+            case SchemaEvent.NonCanonicalKeyRemoved removed ->
+                new EncodedEvent(ByteBuffer.wrap(removed.key().getBytes(StandardCharsets.UTF_8)), null);
+            case SchemaEvent.SubjectSoftDeleted hidden ->
+                record(
+                        key("DELETE_SUBJECT", hidden.subject()),
+                        object("subject", hidden.subject().toString(), "version", hidden.lastVersion()));
+            case SchemaEvent.SoftDeletionRemoved removed -> record(key("DELETE_SUBJECT", removed.subject()), null);
+            case SchemaEvent.SubjectCleared cleared ->
+                record(key("CLEAR_SUBJECT", cleared.subject()), subjectFields(cleared.subject()));
+            case SchemaEvent.ConfigSet configured ->
+                withOriginalKey(
+                        configured.nonCanonicalKey(),
+                        record(key("CONFIG", configured.subject()), with(configured.subject(), configured.settings())));
+            case SchemaEvent.ModeSet set ->
+                withOriginalKey(
+                        set.nonCanonicalKey(),
+                        record(
+                                key("MODE", set.subject()),
+                                set.mode() == null
+                                        ? null
+                                        : with(
+                                                set.subject(),
+                                                object("mode", set.mode().name()))));
+            case SchemaEvent.ContextSet known -> {
+                Map<String, @Nullable Object> value = object("tenant", TENANT, "context", known.context());
+                Map<String, @Nullable Object> key = object("keytype", "CONTEXT");
+                key.putAll(value);
+                key.put("magic", 0);
+                yield record(key, known.exists() ? value : null);
+            }
+            case SchemaEvent.HighestIds ids ->
+                record(object("keytype", "NOOP", "magic", 0), object(HIGHEST_IDS, ids.highest()));
+        };
     }
 
     /** Returns the record with the key that it was read with, if that key is non-canonical. */

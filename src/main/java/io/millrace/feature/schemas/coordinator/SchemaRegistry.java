@@ -53,24 +53,18 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     }
 
     private RegistryResult<?> execute(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
-        if (command instanceof SchemaCommand.DryRun<?> dryRun) {
-            return execute(new DecisionBuilder<>(decisionBuilder.nowMs(), discarded -> {}), dryRun.command());
-        } else if (command instanceof SchemaCommand.Register register) {
-            return registration.register(decisionBuilder, register);
-        } else if (command instanceof SchemaCommand.DeleteVersion delete) {
-            return deletion.delete(decisionBuilder, delete);
-        } else if (command instanceof SchemaCommand.DeleteSubject delete) {
-            return deletion.delete(decisionBuilder, delete);
-        } else if (command instanceof SchemaCommand.DeleteContext delete) {
-            return deletion.delete(decisionBuilder, delete);
-        } else if (command instanceof SchemaCommand.UpdateConfig configure) {
-            return changes.updateConfig(decisionBuilder, configure);
-        } else if (command instanceof SchemaCommand.DeleteConfig forget) {
-            return changes.delete(decisionBuilder, forget);
-        } else if (command instanceof SchemaCommand.SetMode set) {
-            return changes.setMode(decisionBuilder, set);
-        }
-        return changes.delete(decisionBuilder, (SchemaCommand.DeleteMode) command);
+        return switch (command) {
+            case SchemaCommand.DryRun<?> dryRun ->
+                execute(new DecisionBuilder<>(decisionBuilder.nowMs(), discarded -> {}), dryRun.command());
+            case SchemaCommand.Register register -> registration.register(decisionBuilder, register);
+            case SchemaCommand.DeleteVersion delete -> deletion.delete(decisionBuilder, delete);
+            case SchemaCommand.DeleteSubject delete -> deletion.delete(decisionBuilder, delete);
+            case SchemaCommand.DeleteContext delete -> deletion.delete(decisionBuilder, delete);
+            case SchemaCommand.UpdateConfig configure -> changes.updateConfig(decisionBuilder, configure);
+            case SchemaCommand.DeleteConfig forget -> changes.delete(decisionBuilder, forget);
+            case SchemaCommand.SetMode set -> changes.setMode(decisionBuilder, set);
+            case SchemaCommand.DeleteMode delete -> changes.delete(decisionBuilder, delete);
+        };
     }
 
     @Override

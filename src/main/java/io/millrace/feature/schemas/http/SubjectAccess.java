@@ -45,7 +45,7 @@ public final class SubjectAccess {
 
     /** Returns a lookup of the schemas visible to the caller. An ID is not found if all its subjects are hidden. */
     public static SchemaLookup visibleSchemas(SchemaLookup schemas, CallerPermissions callerPermissions) {
-        return callerPermissions.access() == Access.ALLOW_ALL
+        return Access.ALLOW_ALL.equals(callerPermissions.access())
                 ? schemas
                 : schemas.restrictedTo(subject -> canSee(callerPermissions, subject));
     }

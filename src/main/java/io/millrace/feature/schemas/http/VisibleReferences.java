@@ -50,7 +50,8 @@ final class VisibleReferences {
     static Future<SchemaContent> formatted(
             ApiRequest request, SchemaService schemas, SchemaVersion version, SchemaContent content) {
         String format = request.queryParameter("format").orElse("");
-        Future<Void> followed = format.isEmpty() || request.permissions().access() == Access.ALLOW_ALL
+        Future<Void> followed = format.isEmpty()
+                        || Access.ALLOW_ALL.equals(request.permissions().access())
                 ? Future.succeededFuture()
                 : authorizeTransitively(request, schemas, version.subject(), content, new HashSet<>());
         return followed.compose(all -> schemas.formatted(version, content, format));

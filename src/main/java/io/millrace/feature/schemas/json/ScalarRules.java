@@ -141,8 +141,8 @@ final class ScalarRules {
                 return new Bound(inclusive, plain, json.get(exclusive).booleanValue(), sign);
             }
             Optional<BigDecimal> strict = number(json.path(exclusive));
-            boolean isStrict =
-                    strict.isPresent() && (plain.isEmpty() || strict.get().compareTo(plain.get()) * sign >= 0);
+            boolean isStrict = strict.isPresent()
+                    && (plain.isEmpty() || Integer.signum(strict.get().compareTo(plain.get())) * sign >= 0);
             return new Bound(isStrict ? exclusive : inclusive, isStrict ? strict : plain, isStrict, sign);
         }
 
@@ -158,7 +158,7 @@ final class ScalarRules {
             if (value.isEmpty() || other.value().isEmpty()) {
                 return false;
             }
-            int difference = value.get().compareTo(other.value().get()) * sign;
+            int difference = Integer.signum(value.get().compareTo(other.value().get())) * sign;
             return difference > 0 || (difference == 0 && (isExclusive || !other.isExclusive()));
         }
     }

@@ -126,7 +126,7 @@ public final class SchemaLog {
     /** Copies the fetched batches into memory and closes the slice. */
     private static Outcome<SchemaLogRpc.Response> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return outcome.map(unused -> SchemaLogRpc.Response.EMPTY);
+            return outcome.map(_ -> SchemaLogRpc.Response.EMPTY);
         }
         try (RecordSlice slice = done.value().records()) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());

@@ -95,7 +95,7 @@ final class MatchMerge {
     /** Drops the latest matches of a full buffer, but never the first one. Returns the scans that went back. */
     Set<PartitionScan> makeRoom() {
         if (heldBytes <= capacityBytes) {
-            return Set.of();
+            return new HashSet<>();
         }
         PartitionScan first = heads.element();
         PriorityQueue<PartitionScan> tails =

@@ -51,24 +51,23 @@ final class RequestNames {
 
     /** Returns null if requests of this API cannot be selected by topic. */
     static @Nullable Stream<String> topics(ApiMessage message, BiFunction<@Nullable String, Uuid, String> names) {
-        if (message instanceof ProduceRequestData request) {
-            return request.topicData().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
-        } else if (message instanceof FetchRequestData request) {
-            return request.topics().stream().map(topic -> names.apply(topic.topic(), topic.topicId()));
-        } else if (message instanceof MetadataRequestData request) {
-            return Stream.ofNullable(request.topics())
-                    .flatMap(List::stream)
-                    .map(topic -> names.apply(topic.name(), topic.topicId()));
-        } else if (message instanceof ListOffsetsRequestData request) {
-            return request.topics().stream().map(topic -> topic.name());
-        } else if (message instanceof OffsetCommitRequestData request) {
-            return request.topics().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
-        } else if (message instanceof TxnOffsetCommitRequestData request) {
-            return request.topics().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
-        } else if (message instanceof CreateTopicsRequestData request) {
-            return request.topics().stream().map(topic -> topic.name());
-        }
-        return null;
+        return switch (message) {
+            case ProduceRequestData request ->
+                request.topicData().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
+            case FetchRequestData request ->
+                request.topics().stream().map(topic -> names.apply(topic.topic(), topic.topicId()));
+            case MetadataRequestData request ->
+                Stream.ofNullable(request.topics())
+                        .flatMap(List::stream)
+                        .map(topic -> names.apply(topic.name(), topic.topicId()));
+            case ListOffsetsRequestData request -> request.topics().stream().map(topic -> topic.name());
+            case OffsetCommitRequestData request ->
+                request.topics().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
+            case TxnOffsetCommitRequestData request ->
+                request.topics().stream().map(topic -> names.apply(topic.name(), topic.topicId()));
+            case CreateTopicsRequestData request -> request.topics().stream().map(topic -> topic.name());
+            default -> null;
+        };
     }
 
     /** Returns null if requests of this API cannot be selected by group. */

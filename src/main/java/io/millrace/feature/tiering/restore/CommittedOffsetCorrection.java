@@ -37,7 +37,7 @@ final class CommittedOffsetCorrection implements Correction {
     private record GroupPartition(String group, TopicPartition partition) {
         static final Comparator<GroupPartition> ORDER = Comparator.comparing(GroupPartition::group)
                 .thenComparing(place -> place.partition().topic())
-                .thenComparing(place -> place.partition().partition());
+                .thenComparingInt(place -> place.partition().partition());
     }
 
     /**

@@ -84,7 +84,7 @@ final class RestorePlanner {
         List<MetadataChange> changes = new ArrayList<>();
         // The first broker that starts with these registrations skips the IDs that were issued since the backup.
         found.image().brokers().values().stream()
-                .sorted(Comparator.comparing(BrokerRegistration::nodeId))
+                .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .forEach(broker -> changes.add(new BrokerRegistered(broker.restored())));
         List<ReplicaPlan> logs = new ArrayList<>();
         Set<String> scarce = new TreeSet<>();
@@ -104,7 +104,7 @@ final class RestorePlanner {
                 if (mark.isPresent() || known.isPresent()) {
                     changes.add(new TierChanged(topic.id(), partition.partition(), mark));
                 }
-                Optional<Backup> backup = backups.newest(key, mark.isPresent() ? unused -> {} : losses);
+                Optional<Backup> backup = backups.newest(key, mark.isPresent() ? _ -> {} : losses);
                 if (mark.isEmpty() && backup.isEmpty() && isBackedUp(found.image(), topic)) {
                     losses.accept(
                             "all offsets: no backup exists (a new partition has no backup until remote.backup.interval.ms"

@@ -53,15 +53,18 @@ public record XmlFields(String root, Map<String, List<String>> texts) {
             StringBuilder text = new StringBuilder();
             while (reader.hasNext()) {
                 int event = reader.next();
-                if (event == XMLStreamConstants.START_ELEMENT) {
-                    root = root.isEmpty() ? reader.getLocalName() : root;
-                    text.setLength(0);
-                } else if (event == XMLStreamConstants.CHARACTERS) {
-                    text.append(reader.getText());
-                } else if (event == XMLStreamConstants.END_ELEMENT) {
-                    texts.computeIfAbsent(reader.getLocalName(), name -> new ArrayList<>())
-                            .add(text.toString());
-                    text.setLength(0);
+                switch (event) {
+                    case XMLStreamConstants.START_ELEMENT -> {
+                        root = root.isEmpty() ? reader.getLocalName() : root;
+                        text.setLength(0);
+                    }
+                    case XMLStreamConstants.CHARACTERS -> text.append(reader.getText());
+                    case XMLStreamConstants.END_ELEMENT -> {
+                        texts.computeIfAbsent(reader.getLocalName(), name -> new ArrayList<>())
+                                .add(text.toString());
+                        text.setLength(0);
+                    }
+                    default -> {}
                 }
             }
         } catch (XMLStreamException noXml) {

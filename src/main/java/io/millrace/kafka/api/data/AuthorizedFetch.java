@@ -37,7 +37,7 @@ record AuthorizedFetch(FetchService service, ClusterView cluster) {
 
     Future<List<Outcome<FetchedPartition>>> fetch(
             Access access, boolean byId, List<FetchTarget> targets, FetchCommand command) {
-        if (access == Access.ALLOW_ALL) {
+        if (Access.ALLOW_ALL.equals(access)) {
             return service.fetch(command);
         }
         List<PartitionRead> reads = command.reads();

@@ -109,7 +109,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
      * and retry for minutes.
      */
     private boolean mayWrite(RequestContext context, TopicProduceData topic) {
-        if (context.access() == Access.ALLOW_ALL) {
+        if (Access.ALLOW_ALL.equals(context.access())) {
             return true;
         }
         if (context.apiVersion() < TOPIC_IDS_SINCE) {

@@ -182,7 +182,7 @@ final class StreamsHeartbeatFields {
     /** Groups the partitions of tasks by subtopology. */
     static SortedMap<String, List<Integer>> bySubtopology(Collection<TaskId> tasks) {
         SortedMap<String, List<Integer>> parts = new TreeMap<>();
-        tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new ArrayList<>())
+        tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), _ -> new ArrayList<>())
                 .add(task.partition()));
         return parts;
     }

@@ -61,7 +61,7 @@ public final class RoutingReplicaTransport implements ReplicaTransport, MetricsS
     public Future<ReceivedMessage> request(int leaderId, ByteBuffer request, long timeoutMs) {
         ReplicaRoute route = routes.get(leaderId);
         if (route == null) {
-            route = new ReplicaRoute(fetching.computeIfAbsent(leaderId, unused -> newTransports.get()), leaderId);
+            route = new ReplicaRoute(fetching.computeIfAbsent(leaderId, _ -> newTransports.get()), leaderId);
             routes.put(leaderId, route);
         }
         return route.request(request, timeoutMs);

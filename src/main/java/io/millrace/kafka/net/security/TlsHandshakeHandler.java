@@ -72,7 +72,7 @@ public final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
     /** If SASL authentication follows, its principal takes precedence. */
     private void setPrincipal(String name) {
         connectionAuthenticator.setAuthenticated(name, Set.of());
-        if (connectionAuthenticator.saslExchange() == SaslExchange.NONE) {
+        if (SaslExchange.NONE.equals(connectionAuthenticator.saslExchange())) {
             connectionAuthenticator.reportAuthentication(name, Set.of(), "CERTIFICATE", "");
         }
     }

@@ -48,7 +48,7 @@ final class SliceRegion extends DefaultFileRegion {
     private void checkRemainingBytes() {
         try {
             if (slice.channel().size() < position() + count()) {
-                int unused = slice.read(
+                var _ = slice.read(
                         ByteBuffer.allocate(1), slice.sizeBytes() - 1); // Throws an exception that names the file.
             }
         } catch (IOException gone) {

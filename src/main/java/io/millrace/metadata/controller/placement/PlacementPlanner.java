@@ -101,7 +101,7 @@ public final class PlacementPlanner {
         left.removeAll(kept);
         while (chosen.size() < count && !left.isEmpty()) {
             Integer best = Collections.min(left, preference);
-            left.remove(best);
+            left.remove(/* element */ best);
             chosen.add(best);
         }
         return chosen;
@@ -162,7 +162,7 @@ public final class PlacementPlanner {
             if (chosen.contains(replica)) {
                 ordered.add(replica);
             } else if (!added.isEmpty()) {
-                ordered.add(added.remove(0));
+                ordered.add(added.removeFirst());
             }
         }
         ordered.addAll(added);

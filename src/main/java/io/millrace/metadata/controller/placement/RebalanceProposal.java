@@ -69,7 +69,7 @@ public record RebalanceProposal(List<Move> moves) {
             }
         }
         chosen.sort(Comparator.comparing((ReplicaBalancer.Assignment each) -> each.topic())
-                .thenComparing(each -> each.partition().partition()));
+                .thenComparingInt(each -> each.partition().partition()));
         chosen.forEach(each -> spread.assignInitial(
                 each, replicaCount.orElse(each.before().targetReplicas().size())));
         spread.balance(chosen);
@@ -78,7 +78,7 @@ public record RebalanceProposal(List<Move> moves) {
                         each.partition(), each.before().leader(), each.before().targetReplicas(), each.replicas()));
         return new RebalanceProposal(Stream.concat(moving, staying.stream())
                 .sorted(Comparator.comparing((Move each) -> each.partition().topic())
-                        .thenComparing(each -> each.partition().partition()))
+                        .thenComparingInt(each -> each.partition().partition()))
                 .toList());
     }
 }

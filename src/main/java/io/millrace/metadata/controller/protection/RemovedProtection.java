@@ -60,7 +60,7 @@ public record RemovedProtection(String topic, String key, String before, String 
             TopicId id, Map<String, String> overrides, ClusterImage image, BrokerConfig startup) {
         TopicRegistration topic = image.topic(id).orElse(null);
         if (topic == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<RemovedProtection> removed = new ArrayList<>();
         WEAKENS.forEach((key, weakens) -> {

@@ -87,7 +87,7 @@ final class UnevenLoad implements AutoCloseable {
         for (int record = 0; record < records; record++) {
             String topic = random.nextBoolean() ? DELETED : COMPACTED;
             String value = "x".repeat(random.nextInt(2_000));
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>(topic, random.nextInt(partitions), "key " + random.nextInt(KEYS), value));
         }
         producer.flush();

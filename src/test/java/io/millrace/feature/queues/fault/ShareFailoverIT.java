@@ -67,7 +67,7 @@ class ShareFailoverIT {
     private void write(KafkaProducer<String, String> producer) {
         for (int i = 0; i < BATCH; i++) {
             String value = Integer.toString(next++);
-            var unused = producer.send(new ProducerRecord<>(TOPIC, value, value), (metadata, failure) -> {
+            var _ = producer.send(new ProducerRecord<>(TOPIC, value, value), (metadata, failure) -> {
                 if (failure == null) {
                     written.add(value);
                 }

@@ -69,7 +69,7 @@ public final class WatchedShares implements FaultLoads.Load {
                 Clients.producer(bootstrap, Map.of("max.block.ms", Pace.CLIENT_PATIENCE_MS))) {
             for (int number = 0; writing; number++) {
                 String value = Integer.toString(number);
-                var unused = producer.send(new ProducerRecord<>(TOPIC, value, value), (metadata, failure) -> {
+                var _ = producer.send(new ProducerRecord<>(TOPIC, value, value), (metadata, failure) -> {
                     if (failure == null) {
                         written.add(value);
                     }

@@ -60,7 +60,7 @@ class ShareStateCorrectionTest {
     private List<ShareEvent> corrections() throws Exception {
         Optional<byte[]> correction = log.correction();
         if (correction.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         RecordBatch batch = new RecordBatch().wrap(ByteBuffer.wrap(correction.get()), 0);
         assertThat(batch.maxTimestampMs()).isEqualTo(1_000);

@@ -102,7 +102,7 @@ class ProtocTest {
                 .toList();
         message.clearNestedType().addAllNestedType(nested);
         List<FieldDescriptorProto> fields = message.getFieldList().stream()
-                .sorted(Comparator.comparing(FieldDescriptorProto::getNumber))
+                .sorted(Comparator.comparingInt(FieldDescriptorProto::getNumber))
                 .toList();
         message.clearField().addAllField(fields);
         message.getOptionsBuilder()

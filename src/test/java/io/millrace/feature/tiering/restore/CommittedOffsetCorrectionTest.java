@@ -60,7 +60,7 @@ class CommittedOffsetCorrectionTest {
     private List<GroupEvent> corrections() throws Exception {
         Optional<byte[]> correction = cut.correction();
         if (correction.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         RecordBatch batch = new RecordBatch().wrap(ByteBuffer.wrap(correction.get()), 0);
         assertThat(batch.baseOffset()).isEqualTo(next);

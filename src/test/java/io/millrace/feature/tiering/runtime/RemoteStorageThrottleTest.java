@@ -38,7 +38,7 @@ class RemoteStorageThrottleTest {
     @Test
     void letsThoseGoThatWaitWhenTheLimitIsLifted() {
         rate.set(1);
-        var unused = pace.admit(16_000_000);
+        var _ = pace.admit(16_000_000);
         Future<Void> waiting = pace.admit(16_000_000);
         boolean early = waiting.isComplete();
 

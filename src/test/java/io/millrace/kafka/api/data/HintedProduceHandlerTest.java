@@ -39,7 +39,7 @@ class HintedProduceHandlerTest {
     void namesTheNextLeaderWhileThePartitionChangesHands() {
         metadata.apply(new BrokerRegistered(
                 new BrokerRegistration(2, List.of(new Endpoint("PLAINTEXT", "two", 9094)), Optional.empty())));
-        var unused = metadata.topics().create(List.of(CreateTopic.withDefaults("t")), false);
+        var _ = metadata.topics().create(List.of(CreateTopic.withDefaults("t")), false);
         ClusterImage before = metadata.image();
         TopicRegistration topic = before.topic("t").orElseThrow();
         metadata.apply(

@@ -144,7 +144,7 @@ class EventBusReplicaTransportTest extends ReplicaTransportContract {
         FakeSlice slice = new FakeSlice(random(1 << 20));
         serve(0, request -> records(slice));
         AtomicInteger pulls = drop(BusRequest::isPull);
-        var unused = ask(new byte[] {1}, 600_000);
+        var _ = ask(new byte[] {1}, 600_000);
         Await.until("the first chunk has arrived", () -> pulls.get() == 1);
         assertThat(slice.closeCount()).isZero();
 

@@ -46,7 +46,7 @@ final class ActiveTaskAssignor {
 
     private void addStateHolder(MemberTasks hand, Set<TaskId> states) {
         states.forEach(task ->
-                stateHolders.computeIfAbsent(task, unused -> new ArrayList<>(2)).add(hand));
+                stateHolders.computeIfAbsent(task, _ -> new ArrayList<>(2)).add(hand));
     }
 
     void assign() {

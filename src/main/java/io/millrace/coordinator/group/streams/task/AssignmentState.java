@@ -94,7 +94,7 @@ final class AssignmentState {
 
     AssignmentState(Collection<TaskAssignee> runners) {
         for (TaskAssignee runner : runners) {
-            Instance process = processes.computeIfAbsent(runner.processId(), unused -> new Instance(runner.tags()));
+            Instance process = processes.computeIfAbsent(runner.processId(), _ -> new Instance(runner.tags()));
             MemberTasks hand = new MemberTasks(runner, process);
             process.hands.add(hand);
             members.add(hand);

@@ -47,15 +47,14 @@ final class StandbyTaskAssignor {
     }
 
     private void addPreviousHolder(MemberTasks hand, Iterable<TaskId> tasks) {
-        tasks.forEach(task -> previousHolders
-                .computeIfAbsent(task, unused -> new ArrayList<>(2))
-                .add(hand));
+        tasks.forEach(task ->
+                previousHolders.computeIfAbsent(task, _ -> new ArrayList<>(2)).add(hand));
     }
 
     void assign(List<TaskId> stateful) {
         Map<TaskId, List<Instance>> places = new HashMap<>();
         for (Instance process : assignmentState.processes()) {
-            process.tasks.forEach(task -> places.computeIfAbsent(task, unused -> new ArrayList<>(standbyReplicas + 1))
+            process.tasks.forEach(task -> places.computeIfAbsent(task, _ -> new ArrayList<>(standbyReplicas + 1))
                     .add(process));
         }
         for (TaskId task : stateful) {

@@ -42,8 +42,7 @@ final class StateSwaps {
             while (!open.isEmpty()) {
                 TaskId task = open.removeFirst();
                 if (!hasState(hand, task) && stateHolders.containsKey(task)) {
-                    Map<MemberTasks, Move> reached =
-                            searched.computeIfAbsent(task.subtopology(), unused -> new HashMap<>());
+                    Map<MemberTasks, Move> reached = searched.computeIfAbsent(task.subtopology(), _ -> new HashMap<>());
                     rotate(task, hand, reached).ifPresent(received -> {
                         reached.clear();
                         open.addLast(received);

@@ -73,7 +73,7 @@ public final class StreamsTaskAssignor {
         Map<TaskId, Integer> followers = new HashMap<>();
         Map<String, Set<TaskId>> byProcess = new HashMap<>();
         for (TaskAssignee runner : runners) {
-            Set<TaskId> ofProcess = byProcess.computeIfAbsent(runner.processId(), unused -> new HashSet<>());
+            Set<TaskId> ofProcess = byProcess.computeIfAbsent(runner.processId(), _ -> new HashSet<>());
             if (!runner.current().warmup().isEmpty()) {
                 return false;
             }

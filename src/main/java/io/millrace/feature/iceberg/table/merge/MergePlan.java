@@ -87,7 +87,7 @@ public final class MergePlan {
                 return run;
             }
         }
-        return List.of();
+        return new ArrayList<>();
     }
 
     /** Retention removes whole files. Rows that were merged with newer ones again and again would never be old enough. */

@@ -39,15 +39,14 @@ final class FileCells {
     private List<Leaf> add(Column column, int missing, int repetition) {
         int present = missing + (column.required() ? 0 : 1);
         List<Leaf> leaves = new ArrayList<>();
-        if (column.type() instanceof Struct struct) {
-            struct.columns().forEach(part -> leaves.addAll(add(part, present, repetition)));
-        } else if (column.type() instanceof ListOf list) {
-            leaves.addAll(add(list.element(), present + 1, repetition + 1));
-        } else if (column.type() instanceof MapOf map) {
-            leaves.addAll(add(map.key(), present + 1, repetition + 1));
-            leaves.addAll(add(map.value(), present + 1, repetition + 1));
-        } else {
-            leaves.add(file.leaf(column.id()));
+        switch (column.type()) {
+            case Struct struct -> struct.columns().forEach(part -> leaves.addAll(add(part, present, repetition)));
+            case ListOf list -> leaves.addAll(add(list.element(), present + 1, repetition + 1));
+            case MapOf map -> {
+                leaves.addAll(add(map.key(), present + 1, repetition + 1));
+                leaves.addAll(add(map.value(), present + 1, repetition + 1));
+            }
+            default -> leaves.add(file.leaf(column.id()));
         }
         layouts.put(column.id(), new ColumnLayout(column, missing, present, repetition, List.copyOf(leaves)));
         return leaves;

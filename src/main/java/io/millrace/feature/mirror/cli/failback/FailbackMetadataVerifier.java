@@ -109,7 +109,7 @@ record FailbackMetadataVerifier(Admin here, Admin there) {
                     actual == null ? null : actual.offset());
             Comparisons.committedOffset(Direction.TO_SOURCE, both, false).ifPresent(differences::add);
         });
-        return differences;
+        return List.copyOf(differences);
     }
 
     private List<Difference> topicConfigs(Set<String> topics) throws InterruptedException {

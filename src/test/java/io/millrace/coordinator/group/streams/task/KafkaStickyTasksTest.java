@@ -113,7 +113,7 @@ class KafkaStickyTasksTest {
             standby += tasks.standby().size();
             for (Collection<TaskId> role : List.of(tasks.active(), tasks.standby())) {
                 for (TaskId task : role) {
-                    assertThat(places.computeIfAbsent(task, unused -> new HashSet<>())
+                    assertThat(places.computeIfAbsent(task, _ -> new HashSet<>())
                                     .add(member.processId()))
                             .as("%s once in %s", task, member.processId())
                             .isTrue();
@@ -167,8 +167,8 @@ class KafkaStickyTasksTest {
 
     private static Map<String, Set<Integer>> byPart(Collection<TaskId> tasks) {
         Map<String, Set<Integer>> parts = new HashMap<>();
-        tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new HashSet<>())
-                .add(task.partition()));
+        tasks.forEach(task ->
+                parts.computeIfAbsent(task.subtopology(), _ -> new HashSet<>()).add(task.partition()));
         return parts;
     }
 
