@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +134,40 @@ class CompactedShareTopicTest {
                                     .body())
                             .contains("Compaction removed this record"));
         }
+    }
+
+    @Test
+    void continuesAfterCompactionHasRemovedAllThatTheGroupHasReadAhead() throws Exception {
+        admin.createTopics(List.of(new NewTopic("quotes", 1, (short) 1)
+                        .configs(Map.of("cleanup.policy", "compact", "segment.bytes", "1048576"))))
+                .all()
+                .get();
+        try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
+            for (int offset = 0; offset < 5; offset++) {
+                producer.send(new ProducerRecord<>("quotes", "tea", "old")).get();
+            }
+            Await.until("the first job arrives", () -> receiveOneQuote().equals(List.of(0L)));
+            for (String key : List.of("tea", "rolls")) {
+                producer.send(new ProducerRecord<>("quotes", key, "x".repeat(600_000)))
+                        .get();
+            }
+        }
+        awaitCompaction("quotes");
+
+        Await.untilAsserted(
+                "the job after the gap arrives",
+                () -> assertThat(receiveOneQuote()).containsExactly(5L));
+    }
+
+    private static List<Long> receiveOneQuote() {
+        return node
+                .http()
+                .post("/api/v1/topics/quotes/queues/quoting/receive?max_records=1", "{}")
+                .json()
+                .getJsonArray("records")
+                .stream()
+                .map(job -> ((JsonObject) job).getLong("offset"))
+                .toList();
     }
 
     @ParameterizedTest

@@ -67,6 +67,7 @@ final class ReadBatches {
                 read.add(batch.baseOffset(), batch.lastOffset(), cursor);
             }
         }
+        read.hideUntil(cursor.nextOffset(), cursor); // The first batch after a gap can be beyond the end offset.
         return read.ranges;
     }
 
