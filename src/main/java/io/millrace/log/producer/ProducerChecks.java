@@ -26,13 +26,18 @@ final class ProducerChecks {
      * @param state the producer's state, or null if the producer is unknown
      */
     ProducerVerdict validate(
-            RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin, RestorePoint restore)
+            RecordBatch batch,
+            @Nullable ProducerState state,
+            boolean knowsSequence,
+            AppendOrigin origin,
+            RestorePoint restore)
             throws CorruptRecordException {
         if (batch.isControl()) {
             return state == null ? ProducerVerdict.ACCEPTED : validateMarker(batch, state, origin);
         }
-        ProducerVerdict verdict =
-                state == null ? ProducerVerdict.ACCEPTED : validateRecords(batch, state, origin, restore);
+        ProducerVerdict verdict = state == null
+                ? ProducerVerdict.ACCEPTED
+                : validateRecords(batch, state, knowsSequence && origin.isFromProducer(), restore);
         boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict instanceof ProducerVerdict.Accepted && begins && origin == AppendOrigin.CLIENT) {
             return rejected(
@@ -46,8 +51,7 @@ final class ProducerChecks {
     }
 
     private ProducerVerdict validateRecords(
-            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) {
-        boolean sequenced = origin.isFromProducer() && !restore.voidsSequence(state);
+            RecordBatch batch, ProducerState state, boolean sequenced, RestorePoint restore) {
         int slot = sequenced ? state.duplicateOf(batch, restore.renameOffset()) : -1;
         if (slot >= 0) {
             return restore.isInDoubt(batch, state.lastOffset(slot)) ? stopped(batch) : state.duplicate(slot);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,10 @@ public final class ProducerStateManager {
 
     /** Stays true if loading a snapshot failed. */
     private boolean loading;
+
+    /** Whether the state was built from a log that starts after offset 0, as that of a new replica of a tiered topic does. */
+    private boolean mayLackBatches;
+
     /**
      * @param producerIdExpirationMs how long an idle producer without an open transaction is remembered
      */
@@ -75,8 +80,14 @@ public final class ProducerStateManager {
 
     /** Returns whether {@link #check} detects every gap in a producer's sequence. */
     public boolean knowsSequence(long producerId) throws IOException {
-        ProducerState state = producers.find(producerId);
-        return state != null && !restorePoint.voidsSequence(state);
+        return knowsSequence(producers.find(producerId));
+    }
+
+    /** A marker does not show that a producer has written nothing in its epoch, if its batches may be before the log start. */
+    private boolean knowsSequence(@Nullable ProducerState state) {
+        return state != null
+                && !restorePoint.voidsSequence(state)
+                && !(mayLackBatches && state.lastSequence() == RecordBatch.NO_SEQUENCE);
     }
 
     /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
@@ -85,7 +96,7 @@ public final class ProducerStateManager {
             return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
         }
         ProducerState state = producers.find(batch.producerId());
-        ProducerVerdict verdict = checks.validate(batch, state, origin, restorePoint);
+        ProducerVerdict verdict = checks.validate(batch, state, knowsSequence(state), origin, restorePoint);
         boolean begins =
                 origin.isFromProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict instanceof ProducerVerdict.Accepted && begins && !memory.admitsTransaction()) {
@@ -292,6 +303,7 @@ public final class ProducerStateManager {
         producers.openTransactions(undecided.openCount());
         producers.putAll(other.producers);
         restorePoint = other.restorePoint;
+        mayLackBatches = other.mayLackBatches;
     }
 
     /** Clears all producers, releasing their heap and deleting the spill files. Snapshots are kept. */
@@ -318,6 +330,7 @@ public final class ProducerStateManager {
     private void loadNewestSnapshot(long logStartOffset, long nowMs) throws IOException {
         endOffset = logStartOffset;
         lastSnapshotOffset = logStartOffset;
+        mayLackBatches = logStartOffset > 0;
         for (OptionalLong newest = snapshots.newest(); newest.isPresent(); newest = snapshots.newest()) {
             long offset = newest.getAsLong();
             try {

@@ -11,6 +11,7 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProducerStateManagerTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -104,6 +107,22 @@ class ProducerStateManagerTest {
         append(0, 2, 3);
         RecordBatch wrapping = batch(0, Integer.MAX_VALUE - 1, 4, false);
         assertThat(wrapping.lastSequence()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "64, false"})
+    void aMarkerShowsThatTheSequenceStartsAtZeroOnlyInACompleteLog(long logStartOffset, boolean known)
+            throws Exception {
+        states.truncateFullyAndStartAt(logStartOffset, 0, ByteBuffer.allocate(0));
+        nextOffset = logStartOffset;
+
+        assertThat(states.append(marker(PRODUCER, ControlRecord.Type.ABORT, 7))).isEmpty();
+        nextOffset++;
+
+        assertThat(states.knowsSequence(PRODUCER)).isEqualTo(known);
+        assertThat(check(0, 7, 1).equals(ProducerVerdict.ACCEPTED)).isEqualTo(!known);
+        append(0, 0, 1);
+        assertThat(reason(check(0, 7, 1))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
