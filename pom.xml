@@ -616,7 +616,6 @@
               <artifact>info.picocli:picocli:${picocli.version}:jar:sources</artifact>
               <includes>picocli/CommandLine.java</includes>
               <outputDirectory>${project.build.directory}/picocli-${picocli.version}</outputDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>
@@ -630,7 +629,6 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-            <arg>-XDignore.symbol.file</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -855,15 +853,12 @@
   </build>
 
   <profiles>
-    <!-- Later compilers warn of more. With a release option, nothing can suppress the warning about the JDK's option for O_DIRECT. -->
+    <!-- Later compilers warn of more. -->
     <profile>
       <id>no-warnings</id>
       <activation><jdk>25</jdk></activation>
       <properties>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-        <maven.compiler.release/>
-        <maven.compiler.source>25</maven.compiler.source>
-        <maven.compiler.target>25</maven.compiler.target>
       </properties>
     </profile>
     <!-- target/millrace-junit.jar, which brings a broker into the tests of other projects. On by default; -Dquick leaves it out. -->
@@ -1167,7 +1162,6 @@
                   <!-- The plugin's markers of unpacked libraries outlive a deleted output directory. -->
                   <overWriteReleases>true</overWriteReleases>
                   <outputDirectory>${millrace.notices.directory}</outputDirectory>
-                  <silent>true</silent>
                 </configuration>
               </execution>
             </executions>

@@ -1,6 +1,6 @@
 package io.millrace.log;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.millrace.common.file.DirectIo;
 import io.millrace.log.file.FileOpener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,7 +86,7 @@ final class FailingDisk implements FileOpener {
     public FileChannel open(Path path, OpenOption... options) throws IOException {
         Set<OpenOption> readable = new HashSet<>(List.of(options));
         readable.add(StandardOpenOption.READ);
-        readable.remove(ExtendedOpenOption.DIRECT); // What is where on the disk is this class's own business.
+        readable.remove(DirectIo.OPTION); // What is where on the disk is this class's own business.
         FileChannel channel = FileChannel.open(path, readable);
         Object key = keyOf(path);
         keepKey(path);

@@ -2,7 +2,7 @@ package io.millrace.log.backup;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.millrace.common.file.DirectIo;
 import io.millrace.common.file.FileWrites;
 import io.millrace.log.wal.ParallelFsync;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public final class DurableAppender implements AutoCloseable {
         private boolean tryWriteDirectly(ByteBuffer pages) {
             try {
                 if (direct == null) {
-                    direct = FileChannel.open(path, WRITE, ExtendedOpenOption.DIRECT);
+                    direct = FileChannel.open(path, WRITE, DirectIo.OPTION);
                 }
                 position = FileWrites.writeFully(direct, path, pages, position);
             } catch (IOException | UnsupportedOperationException unsupported) {

@@ -2,9 +2,9 @@ package io.millrace.log.wal;
 
 import static io.millrace.log.wal.WalFormat.PAGE_BYTES;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.concurrent.Pacer;
+import io.millrace.common.file.DirectIo;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.FileWrites;
 import io.millrace.log.file.DestructionReason;
@@ -101,8 +101,7 @@ final class WalFile {
                             % Files.getFileStore(FileReplacement.directoryOf(path))
                                     .getBlockSize()
                     == 0) {
-                return opener.open(
-                        path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+                return opener.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, DirectIo.OPTION);
             }
         } catch (IOException | UnsupportedOperationException unsupported) {
             LOG.debug("Cannot open {} for direct I/O, so it will use the page cache", path, unsupported);

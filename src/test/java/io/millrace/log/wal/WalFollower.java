@@ -4,8 +4,8 @@ import static io.millrace.log.wal.WalFormat.FRAME_HEADER_BYTES;
 import static io.millrace.log.wal.WalFormat.MAX_FRAME_BYTES;
 import static io.millrace.log.wal.WalFormat.PAGE_BYTES;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.file.DirectIo;
 import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ public final class WalFollower {
     }
 
     private void poll(Path file, BatchConsumer consumer) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, DirectIo.OPTION)) {
             Optional<WalFormat.Header> header = WalFormat.readHeader(read(channel, 0, PAGE_BYTES), file);
             if (header.isEmpty()) {
                 return;
