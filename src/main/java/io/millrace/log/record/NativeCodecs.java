@@ -121,6 +121,8 @@ public final class NativeCodecs {
     private static Optional<String> load(Compression codec) {
         try {
             if (codec == Compression.SNAPPY) {
+                // Otherwise the library falls back to a second implementation, which no test here covers.
+                System.getProperties().putIfAbsent("org.xerial.snappy.purejava", "false");
                 Snappy.maxCompressedLength(0);
             } else if (codec == Compression.ZSTD) {
                 Native.load();

@@ -43,7 +43,7 @@ class CsvRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', quoteCharacter = '`', textBlock = """
             a,b~007,12345678901234567890123     # ``                             # {"a":"007","b":"12345678901234567890123"}
             a;b~1,5;01/02/2026~~;~              # ``                             # {"a":"1,5","b":"01/02/2026"}
             ~sep=;~a,x;b~1;2                    # ``                             # {"a,x":"1","b":"2"}
@@ -60,7 +60,7 @@ class CsvRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', quoteCharacter = '`', textBlock = """
             a,b~"1~1",2~3            # ``                      # Line 4: The row has 1 cell
             sep=,~a,b~1,2,3          # ``                      # Line 3: The row has 3 cells
             a,b~1,"2~3,4~            # ``                      # Line 2: A quoted cell has no closing

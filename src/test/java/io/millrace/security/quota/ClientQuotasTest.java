@@ -87,6 +87,7 @@ class ClientQuotasTest {
 
     @ParameterizedTest
     @CsvSource(
+            quoteCharacter = '`',
             delimiter = '|',
             value = {
                 "user=ann                | producer_byte_rate=1000       | ",
@@ -104,19 +105,19 @@ class ClientQuotasTest {
                 "user=ann                | bytes=1                       | 'bytes' is not a valid quota for entity type user.",
                 "user=ann                | request_percentage=1 request_percentage=2 | Quota 'request_percentage' is specified more than once.",
             })
-    void saysWhatIsWrongWithAChange(String names, String wishes, String complaint) {
+    void explainsAnInvalidChange(String names, String changes, String error) {
         QuotaChange change = new QuotaChange(
                 List.of(names.split(" ")).stream()
                         .map(part -> new QuotaChange.EntityComponent(
                                 part.substring(0, part.indexOf('=')),
                                 Optional.of(part.substring(part.indexOf('=') + 1))))
                         .toList(),
-                List.of(wishes.split(" ")).stream()
+                List.of(changes.split(" ")).stream()
                         .map(part -> new QuotaChange.Op(
                                 part.substring(0, part.indexOf('=')),
                                 Optional.of(Double.valueOf(part.substring(part.indexOf('=') + 1)))))
                         .toList());
 
-        assertThat(change.validate()).isEqualTo(Optional.ofNullable(complaint));
+        assertThat(change.validate()).isEqualTo(Optional.ofNullable(error));
     }
 }
