@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +75,8 @@ class SchemaCommandTest {
         assertThat(run("yes\n", "delete", "cli-value")).isEqualTo(ExitCode.OK);
         assertThat(run("", "show", "--id", "1")).as("records can still be read").isEqualTo(ExitCode.OK);
         assertThat(run("", "delete", "cli-value", "--permanent", "--yes")).isEqualTo(ExitCode.OK);
-        assertThat(run("", "show", "--id", "1")).isEqualTo(ExitCode.FAILED);
+        // A known ID is served without waiting for the registry's log.
+        Await.until("the ID is gone", () -> run("", "show", "--id", "1") == ExitCode.FAILED);
         assertThat(run("", "delete", "cli-value", "--yes")).isEqualTo(ExitCode.FAILED);
     }
 
