@@ -10,6 +10,14 @@ need_maven() { # Debian's and conda-forge's are too old.
   exit 1
 }
 
+need_node() {
+  if command -v node >/dev/null && [ "$(node -p 'parseInt(process.versions.node)')" -lt 26 ]; then
+    echo "$(basename "$0"): Node.js 26 or later is required, but the PATH has $(node --version)." >&2
+    exit 1
+  fi
+  need_conda npm nodejs
+}
+
 need_header() { # C header, Debian package
   gcc -E -include "$1" - </dev/null >/dev/null 2>&1 || install_package "$@"
 }

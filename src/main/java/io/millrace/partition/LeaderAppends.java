@@ -108,12 +108,14 @@ final class LeaderAppends {
             if (closed.isPresent()) {
                 rejectAndTrack(append, closed.get());
             } else if (verificationQueue.skipsFirstBatch(append)) {
+                AppendOutcome.Rejected gap = rejected(new OperationError(
+                        OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
+                        log.topicPartition() + " has no state for producer " + verification.producerId()
+                                + ", and this is not the producer's first batch"));
                 complete(
                         append,
-                        rejected(new OperationError(
-                                OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
-                                log.topicPartition() + " has no state for producer " + verification.producerId()
-                                        + ", and this is not the producer's first batch")));
+                        handleSequenceGap(
+                                gap, rejectedBatchTracker.earlierRejection(append.records(), append.start())));
             } else {
                 appendAdmitted(append.asVerified(), acks(append));
             }
@@ -418,7 +420,7 @@ final class LeaderAppends {
         verificationQueue.clear().forEach(append -> complete(append, rejected(reason)));
     }
 
-    private AppendOutcome rejected(OperationError operationError) {
+    private AppendOutcome.Rejected rejected(OperationError operationError) {
         return new AppendOutcome.Rejected(operationError, log.logStartOffset());
     }
 

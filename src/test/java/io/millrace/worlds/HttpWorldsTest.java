@@ -23,14 +23,18 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever somebody asks over HTTP, the answer does not tell what is hidden, and nothing hidden changes. */
 @TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 @Tag("slow")
 class HttpWorldsTest {
     private static final int SPITEFUL = Integer.getInteger("spite", 6);
@@ -127,6 +131,7 @@ class HttpWorldsTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE) // Its random requests can delete the caller's topic.
     void answersDoNotTellWhatIsHidden() throws Exception {
         Random random = Seeds.random("HttpWorldsTest", 0);
         JsonObject paths =

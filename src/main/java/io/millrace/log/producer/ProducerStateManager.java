@@ -96,7 +96,11 @@ public final class ProducerStateManager {
             return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
         }
         ProducerState state = producers.find(batch.producerId());
-        ProducerVerdict verdict = checks.validate(batch, state, knowsSequence(state), origin, restorePoint);
+        // No batch of a later epoch can precede a marker.
+        boolean isLaterEpoch =
+                state != null && batch.producerEpoch() > state.producerEpoch() && !restorePoint.voidsSequence(state);
+        ProducerVerdict verdict =
+                checks.validate(batch, state, isLaterEpoch || knowsSequence(state), origin, restorePoint);
         boolean begins =
                 origin.isFromProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict instanceof ProducerVerdict.Accepted && begins && !memory.admitsTransaction()) {

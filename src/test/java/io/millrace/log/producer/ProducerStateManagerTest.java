@@ -121,6 +121,7 @@ class ProducerStateManagerTest {
 
         assertThat(states.knowsSequence(PRODUCER)).isEqualTo(known);
         assertThat(check(0, 7, 1).equals(ProducerVerdict.ACCEPTED)).isEqualTo(!known);
+        assertThat(reason(check(1, 7, 1))).as("a later epoch").isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
         append(0, 0, 1);
         assertThat(reason(check(0, 7, 1))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
