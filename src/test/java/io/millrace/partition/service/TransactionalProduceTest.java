@@ -158,7 +158,7 @@ class TransactionalProduceTest {
     }
 
     @Test
-    void takesNoLaterBatchBeforeTheFirstOfAProducerItDoesNotKnow() throws Exception {
+    void makesAnUnknownProducerRetryItsFirstBatchFirst() throws Exception {
         node.transactions.hold();
         Future<Outcome<AppendReply>> first = append(VERIFYING, 0, 5);
         node.transactions
@@ -169,8 +169,8 @@ class TransactionalProduceTest {
         Outcome<AppendReply> later = awaitVerified(append(VERIFYING, 0, 6));
         Outcome<AppendReply> laterOfTwo = awaitVerified(append(ADDING, 0, 6));
 
-        assertThat(reason(later)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(laterOfTwo)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(later)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(reason(laterOfTwo)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
     }
 
     @Test
