@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients do things, and the audit trail says who did what, in its topic and in its file. */
 @Tag("slow")
+@Tag("long")
 @ExpectedErrors("^AuditEventQueue: The audit log cannot be written to .*trail")
 class AuditIT {
     private static final String TRAIL = "__millrace_audit";

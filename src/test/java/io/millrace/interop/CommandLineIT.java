@@ -24,6 +24,7 @@ import picocli.CommandLine;
 /** Our own commands, as a user types them; they are ordinary clients and work with Kafka as well. */
 @ExtendWith(BrokerExtension.class)
 @Tag("slow")
+@Tag("long")
 class CommandLineIT {
     @Test
     void goesThroughTheLifeOfATopic(TestBroker broker) throws Exception {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container's health check, run as a process against a broker. */
 @Tag("slow")
+@Tag("long")
 class HealthcheckIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -98,10 +98,10 @@ class StartScriptIT {
         Files.write(archive, Arrays.copyOf(content, content.length - (truncated ? 1 : 0)));
         Files.setLastModifiedTime(archive, written);
 
-        assertThat(run(home, "version")).doesNotContain("AOTCache");
+        assertThat(run(home, "restore")).doesNotContain("AOTCache");
         assertThat(run(home, "start")).doesNotContain("AOTCache");
 
-        Await.until("a new archive is used", () -> run(home, "version").contains("AOTCache=" + archive));
+        Await.until("a new archive is used", () -> run(home, "restore").contains("AOTCache=" + archive + " "));
     }
 
     @ParameterizedTest

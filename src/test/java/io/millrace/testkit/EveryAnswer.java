@@ -20,7 +20,7 @@ import java.util.Map;
  */
 public record EveryAnswer(String base, List<String> options, Map<String, String> there) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final String STREAM_SECONDS = "2";
+    private static final long STREAM_SECONDS = 2;
     private static final List<String> METHODS = List.of("get", "post", "put", "patch", "delete");
 
     public EveryAnswer {
@@ -33,9 +33,9 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
 
     /** Returns the headers and body of each response. They are saved in {@code directory}, because process output is cut short. */
     public List<String> all(Path directory) throws Exception {
-        String description = curl(List.of(new Question("get", "/openapi.json")), false, directory)
-                .get(0);
-        return curl(questions(new JsonObject(description)), true, directory);
+        String description = curl(List.of(new Question("get", "/openapi.json")), false, PATIENCE.toSeconds(), directory)
+                .getFirst();
+        return curl(questions(new JsonObject(description)), true, STREAM_SECONDS, directory);
     }
 
     private List<Question> questions(JsonObject description) {
@@ -66,18 +66,16 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
         return filled.replaceAll("\\{(partition|offset|broker)}", "99").replaceAll("\\{[a-z_]+}", "nothing-there");
     }
 
-    private List<String> curl(List<Question> questions, boolean heads, Path directory) throws Exception {
+    private List<String> curl(List<Question> questions, boolean heads, long seconds, Path directory) throws Exception {
         List<String> command = new ArrayList<>();
 
         List<Path> files = new ArrayList<>();
         for (Question question : questions) {
             Path file = Files.createTempFile(directory, "response", ".txt");
-            // Streams never end, but the first request is none. It opens the connection, and may generate the OpenAPI
-            // document.
-            String seconds = files.isEmpty() ? Long.toString(PATIENCE.toSeconds()) : STREAM_SECONDS;
             files.add(file);
             command.add(command.isEmpty() ? "curl" : "--next");
-            command.addAll(List.of("-sS", "-m", seconds, "-X", question.method().toUpperCase(Locale.ROOT)));
+            command.addAll(List.of(
+                    "-sS", "-m", Long.toString(seconds), "-X", question.method().toUpperCase(Locale.ROOT)));
             command.addAll(heads ? List.of("-i") : List.of());
             command.addAll(question.method().equals("get") ? List.of() : List.of("-d", "{}"));
             command.addAll(List.of("-H", "Content-Type: application/json"));
@@ -91,7 +89,13 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
             List<String> responses = new ArrayList<>();
             for (int i = 0; i < files.size(); i++) {
                 responses.add(new String(Files.readAllBytes(files.get(i)), StandardCharsets.UTF_8));
-                if (responses.get(i).isEmpty()) {
+                if (responses.get(i).isEmpty() && seconds == STREAM_SECONDS) {
+                    // On a busy machine, a response can take longer than the wait for a stream.
+                    responses.set(
+                            i,
+                            curl(List.of(questions.get(i)), heads, 15 * seconds, directory)
+                                    .getFirst());
+                } else if (responses.get(i).isEmpty()) {
                     throw new AssertionError("no response to " + questions.get(i) + ": " + curl.stderr());
                 }
             }

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Java, librdkafka and KafkaJS clients that never retry send to three brokers while their password is rotated. */
 @Tag("programs")
 @Tag("slow")
+@Tag("long")
 class PasswordRotationIT {
     private static final String TOPIC = "invoices";
     private static final String USER = "/admin/users/billing";

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("long")
 class ObjectStoreIT {
     private static final int PART_BYTES = 5 << 20;
 
