@@ -42,10 +42,11 @@ public final class Restore implements Action {
             Life.expect(plan.getJsonArray("missing").isEmpty(), plan);
         });
 
-        life.states().values().stream()
+        List<TransactionSession> sessions = life.states().values().stream()
                 .filter(TransactionSession.class::isInstance)
                 .map(TransactionSession.class::cast)
-                .forEach(TransactionSession::onDeleted);
+                .toList();
+        sessions.forEach(TransactionSession::onDeleted);
         if (random.nextInt(3) == 0) {
             life.log("another topic has the name");
             life.createTemporary(new NewTopic(life.topic(), life.model().partitionCount(), (short) 1));
@@ -55,6 +56,7 @@ public final class Restore implements Action {
 
         life.log("restored " + http.post(path, Map.of()).body().replaceFirst(".*\"missing\":", ""));
         awaitOnAllBrokers(life, true);
+        sessions.forEach(TransactionSession::onRestored);
     }
 
     private static void delete(Life life) {
