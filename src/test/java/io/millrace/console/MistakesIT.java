@@ -36,6 +36,9 @@ class MistakesIT {
         http.post(
                 "/admin/topics",
                 "{\"topic_name\":\"mistaken-letters\",\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+        if (InstalledFeatures.contains("schemas")) {
+            http.post("/subjects/mistaken-value/versions", "{\"schema\":\"\\\"string\\\"\"}");
+        }
     }
 
     @ParameterizedTest
@@ -70,9 +73,7 @@ class MistakesIT {
 
     @Test
     @RequiresFeature("schemas")
-    void suggestsASimilarSubject(HttpProbe http) {
-        http.post("/subjects/mistaken-value/versions", "{\"schema\":\"\\\"string\\\"\"}");
-
+    void suggestsASimilarSubject() {
         offersWhatWasMeant("subjects/Mistaken-value", "Subject “Mistaken-value” not found", "subjects/mistaken-value");
     }
 
