@@ -664,6 +664,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
+          <!-- This would also sort the methods, so both test plugins name an order for those. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${millrace.test.forks}</forkCount>
@@ -677,6 +678,7 @@
               junit.jupiter.execution.timeout.default = 5 m
               junit.jupiter.execution.timeout.thread.mode.default = separate_thread
               junit.jupiter.execution.timeout.threaddump.enabled = true
+              junit.jupiter.testmethod.order.default = org.junit.jupiter.api.MethodOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
         </configuration>
@@ -824,6 +826,7 @@
               junit.jupiter.execution.timeout.default = 10 m
               junit.jupiter.execution.timeout.thread.mode.default = separate_thread
               junit.jupiter.execution.timeout.threaddump.enabled = true
+              junit.jupiter.testmethod.order.default = org.junit.jupiter.api.MethodOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
         </configuration>

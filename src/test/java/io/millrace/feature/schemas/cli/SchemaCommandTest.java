@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,13 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class SchemaCommandTest {
     private static final String SCHEMA = "{\"type\":\"record\",\"name\":\"Order\",\r\n \"fields\":[]}";
 
@@ -55,6 +58,7 @@ class SchemaCommandTest {
     }
 
     @Test
+    @Order(1) // It expects schema ID 1, which no other subject may share.
     void worksWithASubjectFromItsFirstVersionToItsEnd(@TempDir Path files) throws IOException {
         Path file = files.resolve("order.avsc");
         Files.write(file, ("\uFEFF" + SCHEMA).getBytes(StandardCharsets.UTF_16LE));
@@ -75,8 +79,7 @@ class SchemaCommandTest {
         assertThat(run("yes\n", "delete", "cli-value")).isEqualTo(ExitCode.OK);
         assertThat(run("", "show", "--id", "1")).as("records can still be read").isEqualTo(ExitCode.OK);
         assertThat(run("", "delete", "cli-value", "--permanent", "--yes")).isEqualTo(ExitCode.OK);
-        // A known ID is served without waiting for the registry's log.
-        Await.until("the ID is gone", () -> run("", "show", "--id", "1") == ExitCode.FAILED);
+        assertThat(run("", "show", "--id", "1")).isEqualTo(ExitCode.FAILED);
         assertThat(run("", "delete", "cli-value", "--yes")).isEqualTo(ExitCode.FAILED);
     }
 
