@@ -10,7 +10,9 @@ import io.millrace.metadata.RemoteLogRange;
 final class UnreadableRecordsException extends RuntimeException {
     private static final String ELSEWHERE =
             " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, no data"
-                    + " is lost. Revert the change, and do not skip or delete any records.";
+                    + " is lost. Revert the change, and do not skip or delete any records."
+                    + " If the disks are an older snapshot or copy, a newer manifest has the records. Do not delete them"
+                    + " either, but recover the cluster with 'millrace restore'.";
 
     private final String description;
     private final long from;

@@ -396,7 +396,8 @@ class UnreadableRecordsExceptionTest {
 
         Await.until("the alert", () -> tiering.alertMessages(0).containsKey(ALERT));
         assertThat(tiering.alertMessages(0).get(ALERT))
-                .contains(".manifest", "remote.store.prefix was changed", "Uploads are suspended", "offset " + end);
+                .contains(".manifest", "remote.store.prefix was changed", "Uploads are suspended", "offset " + end)
+                .contains("older snapshot", "millrace restore");
         assertThat(hosted().remoteRange().orElseThrow().endOffset()).isEqualTo(end);
 
         await(new RemoteRangeDeletions(nodes.metadata(1), 1).deleteBefore(hosted(), end));
