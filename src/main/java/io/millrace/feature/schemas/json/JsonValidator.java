@@ -2,7 +2,6 @@ package io.millrace.feature.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.re2j.Pattern;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
@@ -15,7 +14,6 @@ import com.networknt.schema.regex.RegularExpression;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -61,10 +59,11 @@ final class JsonValidator {
                 : root;
     }
 
-    /** Uses RE2, so that no input is slow to match. Patterns that RE2 does not support are not enforced. */
+    /** Uses RE2, so that no input is slow to match. Only the patterns that RE2 does not support backtrack. */
     private static RegularExpression expression(String expression) {
-        Optional<Pattern> pattern = SafePattern.compile(expression);
-        return text -> pattern.map(known -> known.matcher(text).find()).orElse(true);
+        return SafePattern.compile(expression)
+                .<RegularExpression>map(pattern -> text -> pattern.matcher(text).find())
+                .orElseGet(() -> BacktrackingPattern.compile(expression));
     }
 
     /** Validates the schema itself against its meta-schema. */
@@ -87,6 +86,8 @@ final class JsonValidator {
         } catch (CountedNodes.BudgetExceededException endless) {
             throw new SchemaMismatchException(
                     "validation would take too long because the schema evaluates each field too many times");
+        } catch (BacktrackingPattern.UndecidedException undecided) {
+            throw new SchemaMismatchException(String.valueOf(undecided.getMessage()));
         } catch (SchemaException invalid) {
             throw new SchemaMismatchException("the schema is invalid: " + invalid.getMessage());
         }
