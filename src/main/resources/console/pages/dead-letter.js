@@ -36,7 +36,7 @@ export default function DeadLetterPage({ params: { topic } }) {
   useEffect(() => { if (task.value?.began_ms) refresh(); }, [task.value?.began_ms, task.value?.state, task.value?.redriven]);
   useEffect(() => { if (records.value) records.reload(); }, [about.value?.open]);
   if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting DLQ records" />`}<//>`;
-  const { open, oldest_ms: oldest, reasons } = about.value;
+  const { open, approximate, oldest_ms: oldest, reasons } = about.value;
   const choice = chosen.size ? { records: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
   const whose = chosen.size ? `${count(chosen.size)} selected` : filter ? 'matching' : 'all';
   const none = open === 0 ? 'There are no unresolved records.' : '';
@@ -54,7 +54,7 @@ export default function DeadLetterPage({ params: { topic } }) {
     setChosen(next);
   };
   return html`<${Page}>
-    <${PageHead} title=${topic} about=${`${plural(open, 'unresolved record')}${oldest ? `, oldest written ${ago(oldest)}` : ''}`}>
+    <${PageHead} title=${topic} about=${`${approximate ? 'At most ' : ''}${plural(open, 'unresolved record')}${oldest ? `, oldest written ${ago(oldest)}` : ''}`}>
       <${Link} class="button" href=${messagesHref(topic)}><${Icon} name="messages" />Messages<//>
       <${ChangeButton} needs=${mayChange} class="danger" reason=${none} onClick=${() => setDialog({ kind: DiscardDialog, choice })}>Discard ${whose}<//>
       <${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noChange || none} onClick=${() => setDialog({ kind: RedriveDialog, choice })}>Redrive ${whose}<//>

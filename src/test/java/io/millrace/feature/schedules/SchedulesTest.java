@@ -1,6 +1,7 @@
 package io.millrace.feature.schedules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.Await;
@@ -382,8 +383,8 @@ class SchedulesTest {
         assertThat(broker.http().get("/admin/dead-letters").json().getJsonArray("topics").stream()
                         .map(JsonObject.class::cast))
                 .filteredOn(dlq -> dlq.getString("topic").equals("small-later.dlq"))
-                .extracting(dlq -> dlq.getLong("open"))
-                .containsExactly(1L);
+                .extracting(dlq -> dlq.getLong("open"), dlq -> dlq.getBoolean("approximate"))
+                .containsExactly(tuple(1L, false));
         assertThat(alter("small", "max.message.bytes", "5000")).isNull();
         Answer redrive = broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"all\":true}");
         assertThat(redrive.status() / 100).as(redrive.body()).isEqualTo(2);
@@ -395,6 +396,28 @@ class SchedulesTest {
                                 .json()
                                 .getLong("open")
                         == 0);
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void reportsTheCountOfALargeDlqAsAnUpperBound() throws Exception {
+        create("bulky", Map.of("max.message.bytes", "500"), Map.of());
+
+        for (int count = 1; count <= 3; count++) {
+            send("bulky", "x".repeat(600_000));
+            read("bulky-later.dlq", count);
+        }
+
+        JsonObject dlq =
+                broker.http().get("/admin/dead-letters/bulky-later.dlq").json();
+        assertThat(dlq.getBoolean("approximate")).isTrue();
+        assertThat(dlq.getLong("open")).isBetween(3L, 5L);
+        assertThat(outputOf("dead-letter", "list", "--http", broker.http().uri().toString()))
+                .containsPattern("bulky-later.dlq +<=[345]");
+        Await.untilAsserted(
+                "the alert is listed",
+                () -> assertThat(broker.http().get("/admin/alerts").body())
+                        .containsPattern("bulky-later.dlq has at most [345] unresolved records, of which at most"));
     }
 
     @Test

@@ -46,7 +46,9 @@ final class DeadLetterListCommand implements Callable<Integer> {
         Table table = new Table("topic", "unresolved", "groups");
         list.topics()
                 .forEach(topic -> table.row(
-                        topic.topic(), topic.open() == null ? "?" : topic.open(), String.join(",", topic.groups())));
+                        topic.topic(),
+                        topic.open() == null ? "?" : (topic.approximate() ? "<=" : "") + topic.open(),
+                        String.join(",", topic.groups())));
         table.print(console);
     }
 }

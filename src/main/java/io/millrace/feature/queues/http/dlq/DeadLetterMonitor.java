@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.feature.queues.http.dlq.DeadLetterViews.OpenCount;
 import io.millrace.feature.queues.http.dlq.UnresolvedDeadLetters.Count;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.Problems;
@@ -18,12 +19,7 @@ import org.slf4j.LoggerFactory;
  * Counts the unresolved records of each DLQ whose first partition this broker leads. It uses only stored state, so the counts survive
  * restarts and failovers. A DLQ that cannot be counted is left out. One round runs at a time.
  */
-record DeadLetterMonitor(
-        DeadLetterRoutes.Dependencies broker,
-        DeadLetterTopicLookup topics,
-        DeadLetterViews views,
-        DeadLetterReader reads,
-        DeadLetterLedger ledger) {
+record DeadLetterMonitor(DeadLetterRoutes.Dependencies broker, DeadLetterTopicLookup topics, DeadLetterViews views) {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterMonitor.class);
     private static final long INTERVAL_MS = 5_000;
 
@@ -49,28 +45,24 @@ record DeadLetterMonitor(
 
     private Future<Count> count(TopicRegistration dlq) {
         return views.openCount(dlq).compose(open -> {
-            if (open == 0) {
-                return Future.succeededFuture(new Count(dlq.name(), List.of(), 0, 0));
+            if (open.records() == 0) {
+                return Future.succeededFuture(new Count(dlq.name(), List.of(), open, open));
             }
-            long[] recent = {0};
+            OpenCount[] recent = {OpenCount.NONE};
             return AsyncLoop.forEach(
                             IntStream.range(0, dlq.partitions().size()).boxed().toList(),
-                            partition -> recentCount(dlq, partition).map(count -> recent[0] += count))
-                    .map(done -> new Count(dlq.name(), topics.writers(dlq.name()), open, Math.min(open, recent[0])));
+                            partition -> recentCount(dlq, partition).map(count -> recent[0] = recent[0].plus(count)))
+                    .map(done -> new Count(dlq.name(), topics.writers(dlq.name()), open, recent[0].atMost(open)));
         });
     }
 
-    private Future<Long> recentCount(TopicRegistration dlq, int partition) {
+    private Future<OpenCount> recentCount(TopicRegistration dlq, int partition) {
         OffsetQuery since = new OffsetQuery.AtTimestamp(
                 broker.clock().nowMs() - UnresolvedDeadLetters.RECENT_MS, FetchIsolation.HIGH_WATERMARK);
         return broker.offsets()
                 .find(new PartitionRef(dlq.id(), dlq.name(), partition, -1), since)
                 .map(Problems::valueOf)
-                .compose(first -> first < 0
-                        ? Future.succeededFuture(0L)
-                        : reads.span(dlq, partition)
-                                .compose(span -> ledger.load(dlq, partition)
-                                        .map(resolved ->
-                                                resolved.openCount(new DeadLetterReader.Span(first, span.end())))));
+                .compose(first ->
+                        first < 0 ? Future.succeededFuture(OpenCount.NONE) : views.openCount(dlq, partition, first));
     }
 }

@@ -95,7 +95,11 @@ final class DeadLetterReader {
      * @param next the next offset to read; unchanged at the end of the partition
      * @param sizeBytes the size of all records that were read
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long sizeBytes) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long sizeBytes) {
+        boolean hasAllGaps() {
+            return gaps.size() < MAX_GAPS;
+        }
+    }
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}

@@ -87,7 +87,7 @@ public final class DeadLetterRoutes {
                         reads)
                 .start();
         this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
-        new DeadLetterMonitor(ports, topics, views, reads, ledger).start(unresolved);
+        new DeadLetterMonitor(ports, topics, views).start(unresolved);
         this.ofGroups = new GroupDeadLetterResource(
                 topics,
                 ports.topics(),

@@ -5,6 +5,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
+import io.millrace.feature.queues.http.dlq.DeadLetterReader.Span;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.feature.queues.http.model.DlqDescription;
 import io.millrace.feature.queues.http.model.DlqOffset;
@@ -121,51 +122,71 @@ final class DeadLetterViews {
                         topics.writers(topic.name()).stream()
                                 .filter(group -> caller.canSee(ResourceKind.GROUP, group))
                                 .toList(),
-                        open.result())));
+                        open.succeeded() ? open.result().records() : null,
+                        open.succeeded() && open.result().approximate())));
     }
 
-    /** Returns the number of unresolved records. */
-    Future<Long> openCount(TopicRegistration topic) {
+    /**
+     * A number of unresolved records.
+     *
+     * @param approximate whether it is an upper bound, because it may include transaction markers
+     */
+    record OpenCount(long records, boolean approximate) {
+        static final OpenCount NONE = new OpenCount(0, false);
+
+        OpenCount plus(OpenCount other) {
+            return new OpenCount(records + other.records, approximate || other.approximate);
+        }
+
+        OpenCount atMost(OpenCount limit) {
+            return new OpenCount(Math.min(records, limit.records), approximate);
+        }
+    }
+
+    Future<OpenCount> openCount(TopicRegistration topic) {
         return openCount(topic, new Sequence());
     }
 
-    private Future<Long> openCount(TopicRegistration topic, Sequence reading) {
-        List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
-                .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
-                        .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
-                .toList();
-        return Future.join(open)
-                .map(done -> open.stream().mapToLong(Future::result).sum());
+    /** Counts the unresolved records of one partition from an offset on. */
+    Future<OpenCount> openCount(TopicRegistration topic, int partition, long from) {
+        return openCount(topic, partition, from, new Sequence());
     }
 
-    /** Leaves out the transaction markers of a schedule topic's DLQ, as far as one read reaches. */
-    private Future<Long> openCount(
-            TopicRegistration topic,
-            int partition,
-            DeadLetterReader.Span span,
-            ResolvedDeadLetters resolved,
-            Sequence reading) {
-        long offsets = resolved.openCount(span);
-        if (offsets == 0 || !topics.isOfScheduleTopic(topic.name())) {
-            return Future.succeededFuture(offsets);
-        }
-        return reading.next(() -> reads.read(
-                topic,
-                partition,
-                Math.max(span.first(), resolved.startOffset()),
-                span,
-                chunk -> Future.succeededFuture(offsets
-                        - chunk.gaps().stream()
+    private Future<OpenCount> openCount(TopicRegistration topic, Sequence reading) {
+        List<Future<OpenCount>> open = IntStream.range(0, topic.partitions().size())
+                .mapToObj(partition -> openCount(topic, partition, 0, reading))
+                .toList();
+        return Future.join(open).map(done -> open.stream().map(Future::result).reduce(OpenCount.NONE, OpenCount::plus));
+    }
+
+    /** Leaves out the transaction markers of a schedule topic's DLQ. Counts are polled, so it reads at most one chunk. */
+    private Future<OpenCount> openCount(TopicRegistration topic, int partition, long from, Sequence reading) {
+        return Future.all(reads.span(topic, partition), ledger.load(topic, partition))
+                .compose(found -> {
+                    Span span = found.resultAt(0);
+                    ResolvedDeadLetters resolved = found.resultAt(1);
+                    long first = Math.max(from, Math.max(span.first(), resolved.startOffset()));
+                    long offsets = resolved.openCount(new Span(first, span.end()));
+                    if (offsets == 0 || !topics.isOfScheduleTopic(topic.name())) {
+                        return Future.succeededFuture(new OpenCount(offsets, false));
+                    }
+                    return reading.next(() -> reads.read(topic, partition, first, span, chunk -> {
+                        long gaps = chunk.gaps().stream()
                                 .filter(gap -> gap < span.end() && resolved.isOpen(gap))
-                                .count())));
+                                .count();
+                        long unread = resolved.openCount(new Span(chunk.next(), span.end()));
+                        return Future.succeededFuture(new OpenCount(offsets - gaps, unread > 0 || !chunk.hasAllGaps()));
+                    }));
+                });
     }
 
     /** Runs the reads of a request one at a time, which bounds their memory. Thread-safe. */
     private static final class Sequence {
-        private final AtomicReference<Future<Long>> last = new AtomicReference<>(Future.succeededFuture(0L));
+        private final AtomicReference<Future<OpenCount>> last =
+                new AtomicReference<>(Future.succeededFuture(OpenCount.NONE));
 
-        Future<Long> next(Supplier<Future<Long>> read) {
-            Promise<Long> done = Promise.promise();
+        Future<OpenCount> next(Supplier<Future<OpenCount>> read) {
+            Promise<OpenCount> done = Promise.promise();
             return last.getAndSet(done.future()).transform(before -> read.get()).andThen(done);
         }
     }

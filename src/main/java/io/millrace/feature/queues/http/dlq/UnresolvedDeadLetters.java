@@ -3,6 +3,7 @@ package io.millrace.feature.queues.http.dlq;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.common.text.Amounts;
+import io.millrace.feature.queues.http.dlq.DeadLetterViews.OpenCount;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LocalAlert;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class UnresolvedDeadLetters implements MetricsSource, AlertSource {
      * @param groups the groups whose config names it
      * @param recent how many of them failed within {@link #RECENT_MS}
      */
-    record Count(String topic, List<String> groups, long records, long recent) {}
+    record Count(String topic, List<String> groups, OpenCount open, OpenCount recent) {}
 
     void set(List<Count> latest) {
         counts = List.copyOf(latest);
@@ -31,14 +32,14 @@ public final class UnresolvedDeadLetters implements MetricsSource, AlertSource {
     public void addTo(Exposition out) {
         out.gauge(
                 "millrace_dlq_unresolved_records",
-                "Failed records that are neither redriven nor discarded, by DLQ topic. The leader of its first partition exports it");
-        counts.forEach(count -> out.sample(count.records(), "topic", count.topic()));
+                "Failed records that are neither redriven nor discarded, by DLQ topic. An upper bound for a large DLQ of a schedule topic. The leader of its first partition exports it");
+        counts.forEach(count -> out.sample(count.open().records(), "topic", count.topic()));
     }
 
     @Override
     public List<LocalAlert> current() {
         return counts.stream()
-                .filter(count -> count.recent() > 0)
+                .filter(count -> count.recent().records() > 0)
                 .map(UnresolvedDeadLetters::alert)
                 .toList();
     }
@@ -47,12 +48,18 @@ public final class UnresolvedDeadLetters implements MetricsSource, AlertSource {
     private static LocalAlert alert(Count count) {
         return new LocalAlert(
                 "failed_jobs",
-                "DLQ " + count.topic() + " has " + Amounts.count(count.records(), "unresolved record") + ", of which "
-                        + Amounts.count(count.recent())
+                "DLQ " + count.topic() + " has " + qualifier(count.open())
+                        + Amounts.count(count.open().records(), "unresolved record") + ", of which "
+                        + qualifier(count.recent())
+                        + Amounts.count(count.recent().records())
                         + " failed in the last hour. Fix the cause, then redrive or discard them.",
                 count.groups().size() == 1
                         ? Map.of("topic", count.topic(), "group", count.groups().get(0))
                         : Map.of("topic", count.topic()),
                 false);
+    }
+
+    private static String qualifier(OpenCount count) {
+        return count.approximate() ? "at most " : "";
     }
 }

@@ -11,4 +11,7 @@ public record DlqTopic(
         List<String> groups,
 
         @Doc("Number of unresolved records, or null if a partition is unavailable") @Nullable
-        Long open) {}
+        Long open,
+
+        @Doc("Whether `open` is only an upper bound, as in a large DLQ of a schedule topic")
+        boolean approximate) {}
