@@ -62,7 +62,11 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
                 record.offset(), record.timestampMs(), record.key(), record.value(), own, deadLetterMetadata);
         if (copies && !fits) {
             count++;
-            addPointer(source, compression, "The record has too many headers to copy (" + record.headerCount() + ").");
+            addPointer(
+                    source,
+                    compression,
+                    "The record has too many headers to copy (" + record.headerCount() + "; this broker's heap allows "
+                            + MAX_COPIED_HEADERS + "). Its key, value and headers are only in its source topic.");
         } else {
             add(source, compression);
         }

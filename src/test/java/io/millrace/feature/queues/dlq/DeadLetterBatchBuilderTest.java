@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -39,9 +40,15 @@ class DeadLetterBatchBuilderTest {
     /** Letters of records with these values, whose only header is {@code trace}. */
     private static List<Letter> letters(int maxBytes, boolean copies, Compression compression, ByteBuffer... values)
             throws CorruptRecordException {
+        return letters(maxBytes, copies, compression, List.of(new RecordHeader("trace", utf8("a"))), values);
+    }
+
+    private static List<Letter> letters(
+            int maxBytes, boolean copies, Compression compression, List<RecordHeader> headers, ByteBuffer... values)
+            throws CorruptRecordException {
         RecordBatchBuilder source = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL).baseOffset(40);
         for (ByteBuffer value : values) {
-            source.append(1_000, utf8("k"), value, List.of(new RecordHeader("trace", utf8("a"))));
+            source.append(1_000, utf8("k"), value, headers);
         }
         DeadLetterBatchBuilder letters = new DeadLetterBatchBuilder(OBITUARY, copies, maxBytes, 5_000);
         try (RecordReader record = RecordReader.open(new RecordBatch().wrap(source.build(), 0))) {
@@ -107,6 +114,23 @@ class DeadLetterBatchBuilderTest {
                 .contains("max.message.bytes is 20000")
                 .endsWith("no amount");
         assertThat(letters.get(1).says().offset()).isEqualTo(41);
+    }
+
+    /** A value without its headers could be redriven as a copy, which would drop them. */
+    @Test
+    void omitAllContentOfARecordWithTooManyHeadersAndStateTheLimit() throws CorruptRecordException {
+        int limit = (int) RecordReader.MAX_DECODED_HEADERS - 100;
+        List<RecordHeader> headers = Collections.nCopies(limit + 1, new RecordHeader("", null));
+
+        Letter letter =
+                letters(8 << 20, true, Compression.NONE, headers, utf8("v")).get(0);
+
+        assertThat(letter.value()).isEmpty();
+        assertThat(letter.says().originalHeaders()).isEmpty();
+        assertThat(letter.says().offset()).isEqualTo(40);
+        assertThat(letter.says().error())
+                .contains(Integer.toString(limit + 1), "allows " + limit)
+                .endsWith("no amount");
     }
 
     @Test
