@@ -3,6 +3,8 @@ package io.millrace.feature.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.cli.terminal.ExitCode;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
@@ -403,6 +405,24 @@ class FailedJobsTest {
 
         assertThat(result.getBoolean("complete")).isFalse();
         assertThat(result.getJsonArray("failures")).singleElement().asString().contains("stuck-0", "DLQ");
+    }
+
+    @Test
+    void theCommandsReportJobsThatWaitForTheDlq() {
+        String queue = create("waiting", "waiting", 1);
+        setConfig("waiting", "errors.deadletterqueue.topic.name", "dlq.absent");
+        fail(queue, "reject", 1, new JsonObject());
+        CapturedConsole redrive = new CapturedConsole("");
+        CapturedConsole failed = new CapturedConsole("");
+        String address = http.uri().toString();
+
+        int exitCode = redrive.runner().run("queue", "redrive", "waiting", "--all", "--yes", "--http", address);
+        failed.runner().run("queue", "failed", "waiting", "--http", address);
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(redrive.err()).contains("waiting-0", "DLQ", "Repeat");
+        assertThat(failed.err()).contains("waiting-0", "DLQ");
+        assertThat(failed.out()).isEmpty();
     }
 
     @Test

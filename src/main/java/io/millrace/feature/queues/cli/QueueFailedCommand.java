@@ -11,7 +11,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,15 +54,17 @@ final class QueueFailedCommand implements Callable<Integer> {
         }
         BrokerHttpClient broker = http.httpClient();
         JsonArray jobs = new JsonArray();
-        Optional<String> next = QueueSelection.forEachFailed(
+        QueueSelection.Omissions omitted = QueueSelection.forEachFailed(
                 broker, queue.path(broker), "0:0", limit, json.enabled() ? jobs::add : this::print);
+        boolean complete = !omitted.truncated() && omitted.warnings().isEmpty();
         if (json.enabled()) {
-            console.printJson(JsonObject.of("jobs", jobs, "complete", next.isEmpty()));
-        } else if (next.isPresent()) {
+            console.printJson(JsonObject.of("jobs", jobs, "complete", complete));
+        } else if (omitted.truncated()) {
             console.println("There may be more failed jobs. Increase --limit to see them.");
-        } else if (printed == 0) {
+        } else if (complete && printed == 0) {
             console.println("Queue " + queue.name() + " has no failed jobs.");
         }
+        omitted.warnings().forEach(console::printErr);
         return ExitCode.OK;
     }
 

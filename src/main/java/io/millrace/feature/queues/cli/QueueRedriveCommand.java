@@ -101,9 +101,15 @@ final class QueueRedriveCommand implements Callable<Integer> {
 
     private List<String> findAll(BrokerHttpClient broker, String path) throws InterruptedException {
         List<String> found = new ArrayList<>();
-        QueueSelection.forEachFailed(broker, path, "0:0", MAX_PER_RUN, job -> found.add(job.getString("id")))
-                .ifPresent(next -> failures.add(
-                        "One run covers " + DisplayFormat.count(MAX_PER_RUN, "job") + ". Repeat it for the rest."));
+        QueueSelection.Omissions omitted =
+                QueueSelection.forEachFailed(broker, path, "0:0", MAX_PER_RUN, job -> found.add(job.getString("id")));
+        if (omitted.truncated()) {
+            failures.add("One run covers " + DisplayFormat.count(MAX_PER_RUN, "job") + ". Repeat it for the rest.");
+        }
+        if (!omitted.warnings().isEmpty()) {
+            failures.addAll(omitted.warnings());
+            failures.add("More failed jobs may still reach the DLQ. Repeat the command to redrive them.");
+        }
         return found;
     }
 

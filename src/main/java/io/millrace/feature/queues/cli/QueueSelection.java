@@ -7,6 +7,7 @@ import io.millrace.feature.queues.http.admin.QueueDescription;
 import io.millrace.feature.queues.http.admin.QueueSummary;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,13 +46,18 @@ final class QueueSelection {
     }
 
     /**
-     * Passes the failed jobs to an action, oldest first, starting at an ID.
+     * What a listing has left out.
      *
-     * @return the ID at which to continue, or empty at the end
+     * @param truncated whether it stopped at its limit
+     * @param warnings why failed jobs may not be in the DLQ yet
      */
-    static Optional<String> forEachFailed(
+    record Omissions(boolean truncated, List<String> warnings) {}
+
+    /** Passes the failed jobs to an action, oldest first, starting at an ID. */
+    static Omissions forEachFailed(
             BrokerHttpClient broker, String path, String from, long limit, Consumer<JsonObject> action)
             throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
         String next = from;
         for (long left = limit; left > 0 && next != null; ) {
             JsonObject page = broker.withTimeout(QueueRedriveCommand.SCAN_TIMEOUT)
@@ -59,9 +65,10 @@ final class QueueSelection {
                             + BrokerHttpClient.urlEncode(next));
             JsonArray jobs = page.getJsonArray("records");
             jobs.forEach(job -> action.accept((JsonObject) job));
+            page.getJsonArray("warnings", new JsonArray()).forEach(warning -> warnings.add(String.valueOf(warning)));
             left -= jobs.size();
             next = page.getString("next");
         }
-        return Optional.ofNullable(next);
+        return new Omissions(next != null, warnings);
     }
 }

@@ -28,7 +28,10 @@ final class FailedJobMessages {
             List<FailedJob> records,
 
             @Doc("The `from` of the next page, or null at the end") @Nullable
-            String next) {}
+            String next,
+
+            @Doc("Why records that have failed may not be listed yet. Only the first page has any. Repeat the request")
+            List<String> warnings) {}
 
     record RedriveJobs(
             @Doc("The IDs of 1 to " + FailedJobResource.MAX_JOBS + " failed records") @Nullable

@@ -82,7 +82,7 @@ final class FailedJobResource {
                 .responseExample("""
                         {"records":[{"topic":"orders","partition":2,"offset":41,"timestamp":1767225600000,"key":"c1",
                         "value":{"total":19.90},"headers":{},"id":"0:7","reason":"rejected","error":"no such customer",
-                        "delivery_count":1,"failed_at":1767225601000}],"next":null}""")
+                        "delivery_count":1,"failed_at":1767225601000}],"next":null,"warnings":[]}""")
                 .onUndelivered(scans::onDisconnect)
                 .handle(FailedJobs.class, request -> scans.run(request, caller -> list(request, caller)));
         routes.post(QueueResource.PATH + "redrive", QueueResource.PERMISSIONS, "Returns failed records to their queue")
@@ -105,15 +105,21 @@ final class FailedJobResource {
         AppRecordWriter writer = new AppRecordWriter(
                 broker.codec().visibleTo(request.permissions()),
                 AppRecordWriter.Encoding.of(request.queryParameter("encoding")));
-        Future<?> written = from.equals(new DlqOffset(0, 0)) ? awaitWrites(request) : Future.succeededFuture();
-        return written.compose(done -> list(request, from, limit, writer, caller));
+        Future<List<String>> written =
+                from.equals(new DlqOffset(0, 0)) ? awaitWrites(request) : Future.succeededFuture(List.of());
+        return written.compose(unwritten -> list(request, from, limit, writer, unwritten, caller));
     }
 
     private Future<FailedJobs> list(
-            ApiRequest request, DlqOffset from, long limit, AppRecordWriter writer, ScanCaller caller) {
+            ApiRequest request,
+            DlqOffset from,
+            long limit,
+            AppRecordWriter writer,
+            List<String> unwritten,
+            ScanCaller caller) {
         Optional<TopicRegistration> dlq = dlqOf(request);
         if (dlq.isEmpty()) {
-            return Future.succeededFuture(new FailedJobs(List.of(), null));
+            return Future.succeededFuture(new FailedJobs(List.of(), null, unwritten));
         }
         DeadLetterScan scan = scan(request, dlq.get(), new DeadLetterSelection(Map.of(), "", true, limit), caller)
                 .from(from.partition(), from.offset());
@@ -129,7 +135,8 @@ final class FailedJobResource {
                             }
                             return bytes[0] < MAX_PAGE_BYTES;
                         })))
-                .map(complete -> new FailedJobs(found, complete ? null : scan.partition() + ":" + scan.offset()));
+                .map(complete ->
+                        new FailedJobs(found, complete ? null : scan.partition() + ":" + scan.offset(), unwritten));
     }
 
     private static FailedJob convert(DeadLetterRecord job, AppRecordWriter writer) {
