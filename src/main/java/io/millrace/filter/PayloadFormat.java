@@ -60,18 +60,22 @@ public enum PayloadFormat {
      * escapes, and 0x7F, which JSON allows in any string.
      */
     static boolean isText(ByteBuffer payload) {
-        for (int at = ByteScan.indexOfBelow(payload, payload.position(), ' ');
-                at >= 0;
-                at = ByteScan.indexOfBelow(payload, at + 1, ' ')) {
-            byte control = payload.get(at);
-            boolean isAllowed = control == ESCAPE
-                    ? at + 1 < payload.limit() && payload.get(at + 1) == '['
-                    : ALLOWED_CONTROL_CHARS.indexOf(control) >= 0;
+        return ByteScan.matches(payload, PayloadFormat::isText);
+    }
+
+    private static boolean isText(byte[] bytes, int from, int to) {
+        int rest = ByteScan.findBelowOrNonAscii(bytes, from, to, ' ');
+        for (int at = ByteScan.findBelow(bytes, rest, to, ' ');
+                at < to;
+                at = ByteScan.findBelow(bytes, at + 1, to, ' ')) {
+            boolean isAllowed = bytes[at] == ESCAPE
+                    ? at + 1 < to && bytes[at + 1] == '['
+                    : ALLOWED_CONTROL_CHARS.indexOf(bytes[at]) >= 0;
             if (!isAllowed) {
                 return false;
             }
         }
-        return ByteScan.isUtf8(payload);
+        return rest == to || ByteScan.isUtf8(bytes, rest, to);
     }
 
     private static boolean beginsLikeJson(ByteBuffer payload) {

@@ -3,7 +3,6 @@ package io.millrace.http;
 import io.millrace.common.text.ByteScan;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -42,9 +41,8 @@ public record ServerSentEvent(String id, String name, byte[] data) {
         if (!name.isEmpty()) {
             events.appendString("event: ").appendString(name).appendByte(LINE_END);
         }
-        ByteBuffer text = ByteBuffer.wrap(data);
         int start = 0;
-        for (int at = ByteScan.indexOfBelow(text, 0, ' '); at >= 0; at = ByteScan.indexOfBelow(text, at + 1, ' ')) {
+        for (int at = nextControl(0); at < data.length; at = nextControl(at + 1)) {
             byte character = data[at];
             if (character == '\n' || character == '\r') {
                 line(events, data, start, at);
@@ -55,6 +53,10 @@ public record ServerSentEvent(String id, String name, byte[] data) {
         }
         line(events, data, start, data.length);
         events.appendByte(LINE_END);
+    }
+
+    private int nextControl(int from) {
+        return ByteScan.findBelow(data, from, data.length, ' ');
     }
 
     private static void line(Buffer events, byte[] bytes, int start, int end) {

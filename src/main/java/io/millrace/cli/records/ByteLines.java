@@ -4,9 +4,6 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.ByteScan;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -16,7 +13,6 @@ import java.util.Optional;
  */
 final class ByteLines {
     private static final int READ_BYTES = 64 << 10;
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final InputStream in;
     private final int maxLineBytes;
@@ -55,9 +51,9 @@ final class ByteLines {
         int plainLength = 0;
         do {
             if (plainLength == length) {
-                plainLength = plainEnd(buffer, start + length, end) - start;
+                plainLength = ByteScan.findBelowOrNonAscii(buffer, start + length, end, '\r' + 1) - start;
             }
-            length = lineEnd(buffer, start + Math.max(length, plainLength), end) - start;
+            length = ByteScan.find(buffer, start + Math.max(length, plainLength), end, '\n') - start;
             if (length > maxLineBytes) {
                 throw CommandFailure.failed(
                         "Line " + (lineNumber + 1) + " of the input is longer than " + maxLineBytes + " bytes.");
@@ -72,33 +68,6 @@ final class ByteLines {
         plain = plainLength >= kept;
         lineNumber++;
         return Optional.of(line);
-    }
-
-    /** Finds the first byte up to CR or outside ASCII, eight at a time. */
-    private static int plainEnd(byte[] bytes, int from, int to) {
-        int at = from;
-        for (; at <= to - Long.BYTES; at += Long.BYTES) {
-            long word = (long) WORDS.get(bytes, at);
-            if (ByteScan.hasByteBelow(word, '\r' + 1) || (word & ByteScan.repeated(0x80)) != 0) {
-                break;
-            }
-        }
-        while (at < to && bytes[at] > '\r') {
-            at++;
-        }
-        return at;
-    }
-
-    private static int lineEnd(byte[] bytes, int from, int to) {
-        int at = from;
-        while (at <= to - Long.BYTES
-                && !ByteScan.hasByteBelow((long) WORDS.get(bytes, at) ^ ByteScan.repeated('\n'), 1)) {
-            at += Long.BYTES;
-        }
-        while (at < to && bytes[at] != '\n') {
-            at++;
-        }
-        return at;
     }
 
     /** Reads the input that is available, or waits for some. Returns false at its end. */

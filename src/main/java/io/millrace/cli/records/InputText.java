@@ -1,8 +1,8 @@
 package io.millrace.cli.records;
 
-import com.google.common.base.Utf8;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.common.text.ByteScan;
 import io.millrace.common.text.TranscodingInputStream;
 import io.millrace.common.text.Utf8Transcoder;
 import java.io.InputStream;
@@ -59,25 +59,16 @@ final class InputText {
         if (raw || warned || source.isPlain()) {
             return;
         }
-        if (!Utf8.isWellFormed(line)) {
+        if (!ByteScan.isUtf8(line, 0, line.length)) {
             warned = true;
             console.printErr("millrace: Line " + source.lineNumber()
                     + " is not valid UTF-8. Its bytes are produced unchanged. If the input is text, specify its"
                     + " --encoding, such as windows-1252. Use --raw to suppress this warning.");
-        } else if (hasCarriageReturn(line)) {
+        } else if (ByteScan.find(line, 0, line.length, '\r') < line.length) {
             warned = true;
             console.printErr("millrace: Line " + source.lineNumber()
                     + " contains a carriage return, which is kept in the record. If the input uses classic Mac line"
                     + " endings, convert them first with tr '\\r' '\\n'. Use --raw to suppress this warning.");
         }
-    }
-
-    private static boolean hasCarriageReturn(byte[] line) {
-        for (byte character : line) {
-            if (character == '\r') {
-                return true;
-            }
-        }
-        return false;
     }
 }

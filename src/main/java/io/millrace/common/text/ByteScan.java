@@ -1,14 +1,35 @@
 package io.millrace.common.text;
 
 import com.google.common.base.Utf8;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
-/** Classifies the remaining bytes of a buffer, eight at a time, without changing its position. Stateless. */
+/** Searches and classifies a range of bytes, eight at a time. A search that finds nothing returns the end of its range. Stateless. */
 public final class ByteScan {
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_BITS = EACH_BYTE << 7;
 
     private ByteScan() {}
+
+    /** A test of the bytes from one index to before another. */
+    @FunctionalInterface
+    public interface RangeTest {
+        boolean test(byte[] bytes, int from, int to);
+    }
+
+    /** Tests the remaining bytes of a buffer without changing its position. It copies them only if the buffer has no array. */
+    public static boolean matches(ByteBuffer buffer, RangeTest test) {
+        if (buffer.hasArray()) {
+            int start = buffer.arrayOffset();
+            return test.test(buffer.array(), start + buffer.position(), start + buffer.limit());
+        }
+        byte[] copy = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), copy);
+        return test.test(copy, 0, copy.length);
+    }
 
     /** Returns a word that has this value in each of its bytes. */
     public static long repeated(int value) {
@@ -20,35 +41,60 @@ public final class ByteScan {
         return ((word - repeated(bound)) & ~word & HIGH_BITS) != 0;
     }
 
-    /** Returns the first index, starting at {@code from}, of an ASCII character less than a bound, or -1. */
-    public static int indexOfBelow(ByteBuffer bytes, int from, int bound) {
+    /** Finds an ASCII character. */
+    public static int find(byte[] bytes, int from, int to, char wanted) {
         int at = from;
-        while (at <= bytes.limit() - Long.BYTES && !hasByteBelow(bytes.getLong(at), bound)) {
+        while (at <= to - Long.BYTES && !hasByteBelow(word(bytes, at) ^ repeated(wanted), 1)) {
             at += Long.BYTES;
         }
-        for (; at < bytes.limit(); at++) {
-            if (Byte.toUnsignedInt(bytes.get(at)) < bound) {
-                return at;
-            }
-        }
-        return -1;
-    }
-
-    /** Returns whether the bytes are well-formed UTF-8. It copies nothing of a buffer that has an array. */
-    public static boolean isUtf8(ByteBuffer bytes) {
-        int at = bytes.position();
-        while (at <= bytes.limit() - Long.BYTES && (bytes.getLong(at) & HIGH_BITS) == 0) {
-            at += Long.BYTES;
-        }
-        while (at < bytes.limit() && bytes.get(at) >= 0) {
+        while (at < to && bytes[at] != wanted) {
             at++;
         }
-        int length = bytes.limit() - at;
-        if (bytes.hasArray()) {
-            return Utf8.isWellFormed(bytes.array(), bytes.arrayOffset() + at, length);
+        return at;
+    }
+
+    /** Finds an ASCII character that is less than a bound. */
+    public static int findBelow(byte[] bytes, int from, int to, int bound) {
+        int at = from;
+        while (at <= to - Long.BYTES && !hasByteBelow(word(bytes, at), bound)) {
+            at += Long.BYTES;
         }
-        byte[] rest = new byte[length];
-        bytes.get(at, rest);
-        return Utf8.isWellFormed(rest);
+        while (at < to && Byte.toUnsignedInt(bytes[at]) >= bound) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Finds a byte that is less than a bound, or is not ASCII. */
+    public static int findBelowOrNonAscii(byte[] bytes, int from, int to, int bound) {
+        int at = from;
+        for (; at <= to - Long.BYTES; at += Long.BYTES) {
+            long word = word(bytes, at);
+            if ((((word - repeated(bound)) | word) & HIGH_BITS) != 0) {
+                break;
+            }
+        }
+        while (at < to && bytes[at] >= bound) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Returns whether the bytes are well-formed UTF-8. No character spans an ASCII word, so only the parts between those are decoded. */
+    public static boolean isUtf8(byte[] bytes, int from, int to) {
+        int unchecked = from;
+        for (int at = from; at <= to - Long.BYTES; at += Long.BYTES) {
+            if ((word(bytes, at) & HIGH_BITS) == 0) {
+                if (at > unchecked && !Utf8.isWellFormed(bytes, unchecked, at - unchecked)) {
+                    return false;
+                }
+                unchecked = at + Long.BYTES;
+            }
+        }
+        return Utf8.isWellFormed(bytes, unchecked, to - unchecked);
+    }
+
+    private static long word(byte[] bytes, int at) {
+        return (long) WORDS.get(bytes, at);
     }
 }

@@ -94,7 +94,7 @@ public final class RecordBudget {
         }
         long escaped = 0;
         boolean ascii = true;
-        if (escapesNul ? ByteScan.isUtf8(payload) : isText(payload)) {
+        if (escapesNul ? ByteScan.matches(payload, ByteScan::isUtf8) : isText(payload)) {
             for (int index = payload.position(); index < payload.limit(); index++) {
                 byte each = payload.get(index);
                 escaped += each == '"' || each == '\\' || each == '\n' ? 2 : each >= 0 && each < ' ' ? 6 : 1;
@@ -106,6 +106,9 @@ public final class RecordBudget {
 
     /** Returns whether the bytes are UTF-8 without NUL, which marks binary numbers and schema IDs. */
     public static boolean isText(ByteBuffer bytes) {
-        return ByteScan.indexOfBelow(bytes, bytes.position(), 1) < 0 && ByteScan.isUtf8(bytes);
+        return ByteScan.matches(bytes, (array, from, to) -> {
+            int rest = ByteScan.findBelowOrNonAscii(array, from, to, 1);
+            return ByteScan.find(array, rest, to, '\0') == to && ByteScan.isUtf8(array, rest, to);
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.millrace.common.text.ByteScan;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
@@ -83,12 +84,11 @@ public final class ExportLine extends RecordJson {
     }
 
     private static int endOfString(byte[] text, int start) {
-        for (int at = start + 1; at < text.length; at++) {
-            if (text[at] == '"' && !isEscaped(text, at)) {
-                return at + 1;
-            }
-        }
-        return text.length;
+        int at = start;
+        do {
+            at = ByteScan.find(text, at + 1, text.length, '"');
+        } while (at < text.length && isEscaped(text, at));
+        return Math.min(at + 1, text.length);
     }
 
     private static boolean isEscaped(byte[] text, int at) {
