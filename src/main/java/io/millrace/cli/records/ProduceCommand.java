@@ -54,6 +54,9 @@ public final class ProduceCommand implements Callable<Integer> {
     /** The largest record that this command sends. The broker enforces its own limit. */
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
+    /** Long enough to fill a batch from a file. The end of the input does not wait for it. */
+    private static final int LINGER_MS = 10;
+
     private final Console console;
     private final Clock clock;
     private final Supplier<RecordSerdes> serdes;
@@ -347,19 +350,26 @@ public final class ProduceCommand implements Callable<Integer> {
         Map<String, Object> defaults = producing.properties(client.timeoutMs());
         defaults.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_RECORD_BYTES);
         defaults.put(ProducerConfig.SEND_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
-        // The producer splits a rejected batch and retries, which is so slow that records time out.
-        batchLimit
-                .flatMap(limit ->
-                        client.outages().partitionCount(topic).map(count -> Math.min(limit, batchBytes(count))))
-                .ifPresent(bytes -> defaults.put(ProducerConfig.BATCH_SIZE_CONFIG, bytes));
+        defaults.put(ProducerConfig.LINGER_MS_CONFIG, LINGER_MS);
         Map<String, Object> properties = client.properties(defaults);
         ProducerOptions.requireNotTransactional(properties);
+        boolean mayBeLarge = "none".equals(properties.get(ProducerConfig.COMPRESSION_TYPE_CONFIG))
+                && !properties.containsKey(ProducerConfig.BUFFER_MEMORY_CONFIG);
+        // The producer splits a rejected batch and retries, which is so slow that records time out.
+        batchLimit
+                .flatMap(limit -> client.outages()
+                        .partitionCount(topic)
+                        .map(count -> Math.min(limit, batchBytes(count, mayBeLarge))))
+                .ifPresent(bytes -> properties.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, bytes));
         return properties;
     }
 
-    /** Each partition's open batch takes its full size from the producer's 32 MB. These may use a quarter of that. */
-    private static int batchBytes(int partitionCount) {
-        return Math.max(16 << 10, Math.min(256 << 10, (8 << 20) / partitionCount));
+    /**
+     * Each partition's open batch takes its full size from the producer's 32 MB. These may use a quarter of that. The size of a
+     * compressed batch is only an estimate, so it stays far below the default limit.
+     */
+    private static int batchBytes(int partitionCount, boolean mayBeLarge) {
+        return Math.clamp((8 << 20) / partitionCount, 16 << 10, mayBeLarge ? 1_000_000 : 256 << 10);
     }
 
     private InputStream input() throws IOException {
