@@ -30,10 +30,11 @@ public final class Main {
         Locale.setDefault(
                 Locale.ROOT); // for libraries: in Turkish, Vert.x turns the I of a header name into a dotless one
         NettyDefaults.apply();
+        System.setProperty("picocli.disable.closures", "true"); // Looking for Groovy would open the jar.
         System.exit(CommandWiring.runner(Console.system(), Main::startNode, SystemClock.INSTANCE)
                 .withProfiles(System.getenv())
                 .withOutageWarnings()
-                .withoutJmxForClients()
+                .owningProcess()
                 .run(RawArguments.of(args)));
     }
 

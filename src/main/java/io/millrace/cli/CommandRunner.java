@@ -6,6 +6,7 @@ import io.millrace.cli.alert.AlertCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.ClientWarmUp;
 import io.millrace.cli.client.DisabledJmx;
 import io.millrace.cli.client.OutageWarnings;
 import io.millrace.cli.client.ProfileSelection;
@@ -73,7 +74,7 @@ public final class CommandRunner {
     private ProfileStore profiles = new ProfileStore(Map.of());
     private Optional<String> profileNote = Optional.empty();
     private Optional<Console> warningConsole = Optional.empty();
-    private boolean withoutJmx;
+    private boolean ownsProcess;
 
     /** Creates a runner with the core commands and those that {@code moreCommands} adds. */
     public CommandRunner(CommandContext context, NodeStarter starter, Consumer<CommandTable> moreCommands) {
@@ -128,9 +129,9 @@ public final class CommandRunner {
         return this;
     }
 
-    /** Lets commands that are Kafka clients turn off JMX for the whole process. */
-    public CommandRunner withoutJmxForClients() {
-        withoutJmx = true;
+    /** Lets commands start faster by means that affect the whole process, such as turning off JMX. */
+    public CommandRunner owningProcess() {
+        ownsProcess = true;
         return this;
     }
 
@@ -138,7 +139,11 @@ public final class CommandRunner {
      * Runs the command in {@code args} and returns the exit code: 0 for success, 1 for failure, 2 for a usage error.
      */
     public int run(String... args) {
-        LogLevel defaultLevel = commandName(args).equals(Optional.of("start")) ? LogLevel.INFO : LogLevel.WARN;
+        boolean startsBroker = commandName(args).equals(Optional.of("start"));
+        if (ownsProcess && !startsBroker) {
+            ClientWarmUp.start();
+        }
+        LogLevel defaultLevel = startsBroker ? LogLevel.INFO : LogLevel.WARN;
         LogSettings.apply(logLevelOption(args).or(this::logLevelFromEnv).orElse(defaultLevel));
         int exitCode = commandLine(args).execute(escapeOperands(args));
         console.flush();
@@ -218,7 +223,7 @@ public final class CommandRunner {
         }
         List<CommandLine> levels = parsed.asCommandLineList();
         CommandSpec command = levels.get(levels.size() - 1).getCommandSpec();
-        if (withoutJmx && clientOf(command).isPresent()) {
+        if (ownsProcess && clientOf(command).isPresent()) {
             DisabledJmx.install();
         }
         try {
