@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a view has left out because its filter could not evaluate them. They outlive a change of the filter, which
- * does not move a group back to them. Written by the tasks of the view's queue; any thread may call {@link #alert}.
+ * does not move a group back to them. Thread-safe.
  */
 final class FilterFailures {
     private static final long ALERT_NANOS = TimeUnit.HOURS.toNanos(24);

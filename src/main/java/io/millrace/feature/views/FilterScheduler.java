@@ -13,16 +13,19 @@ import java.util.Deque;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
  * Shares the filter threads between views, so that an expensive filter slows only its own readers.
  *
  * <ul>
- *   <li>A task runs for one time slice. The tasks of a view run in order, one at a time.
+ *   <li>A task runs for one time slice. The tasks of a view start in order, and normally run one at a time.
  *   <li>The next task is that of the view that has used the least time (start-time fair queuing).
  *   <li>A running task cannot be interrupted, so views share threads only with views whose recent tasks were about as
  *       long. There is a lane for short tasks, one for those that fill a time slice, and one for those that overrun it.
+ *   <li>While no client is writing, an idle spare thread takes a {@linkplain #runConcurrently concurrent} task of a busy view. No task
+ *       waits for such a thread.
  * </ul>
  *
  * <p>Thread-safe because its state is confined to one event loop. The queues are bounded by the fetches in flight.
@@ -39,18 +42,21 @@ final class FilterScheduler {
     private final Lane fast;
     private final Lane busy;
     private final Lane slow;
+    private final Lane spare;
+    private final BooleanSupplier areClientsWriting;
 
     /** The tasks of one view. Owned by the scheduler. */
     static final class Queue {
         private final Deque<Task<?>> tasks = new ArrayDeque<>(1);
         private boolean scheduled;
+        private boolean running;
         private long virtualNanos;
 
         /** The duration of a recent long task. It halves with every shorter one. A new view starts in the busy lane. */
         private long peakNanos = 2 * SHORT_NANOS;
     }
 
-    private record Task<T>(Callable<T> work, Predicate<T> isTypical, Promise<T> result) {}
+    private record Task<T>(Callable<T> work, Predicate<T> isTypical, boolean isConcurrent, Promise<T> result) {}
 
     /** Threads, and the views that wait for them. */
     private static final class Lane {
@@ -68,13 +74,15 @@ final class FilterScheduler {
         }
     }
 
-    FilterScheduler(Vertx vertx, Clock clock, int processors) {
+    FilterScheduler(Vertx vertx, Clock clock, int processors, BooleanSupplier areClientsWriting) {
+        this.areClientsWriting = areClientsWriting;
         this.vertx = vertx;
         this.owner = vertx.getOrCreateContext();
         this.clock = clock;
         this.fast = new Lane(vertx, "millrace-views", Math.max(2, processors / 4));
         this.busy = new Lane(vertx, "millrace-busy-views", Math.max(1, processors / 2));
         this.slow = new Lane(vertx, "millrace-slow-views", 1);
+        this.spare = new Lane(vertx, "millrace-spare-views", 1);
     }
 
     /** Runs a task on a filter thread. The future completes on the caller's context. */
@@ -84,19 +92,29 @@ final class FilterScheduler {
 
     /** Like {@link #run(Queue, Callable)}, but a task changes the lane of its view only if its result is typical. */
     <T> Future<T> run(Queue queue, Callable<T> work, Predicate<T> isTypical) {
+        return submit(queue, work, isTypical, false);
+    }
+
+    /** Like {@link #run(Queue, Callable, Predicate)}, for a task that may run at the same time as others of its view. */
+    <T> Future<T> runConcurrently(Queue queue, Callable<T> work, Predicate<T> isTypical) {
+        return submit(queue, work, isTypical, true);
+    }
+
+    private <T> Future<T> submit(Queue queue, Callable<T> work, Predicate<T> isTypical, boolean isConcurrent) {
         Promise<T> result = ((ContextInternal) vertx.getOrCreateContext()).promise();
         owner.runOnContext(_ -> {
-            queue.tasks.add(new Task<>(work, isTypical, result));
+            queue.tasks.add(new Task<>(work, isTypical, isConcurrent, result));
             if (!queue.scheduled) {
                 schedule(queue);
             }
+            useSpareThread(queue);
         });
         return result.future();
     }
 
     /** Fails the tasks that have not started, and completes when the others have ended. */
     Future<?> drain() {
-        return Future.join(fast.pool.drain(), busy.pool.drain(), slow.pool.drain());
+        return Future.join(fast.pool.drain(), busy.pool.drain(), slow.pool.drain(), spare.pool.drain());
     }
 
     private Lane laneOf(Queue queue) {
@@ -119,8 +137,36 @@ final class FilterScheduler {
             Queue queue = lane.ready.remove();
             lane.idleThreads--;
             lane.virtualNanos = queue.virtualNanos;
+            queue.running = true;
             start(lane, queue, queue.tasks.remove());
+            useSpareThread(queue);
         }
+    }
+
+    /** A view that waits for its lane keeps its tasks for that lane. */
+    private void useSpareThread(Queue queue) {
+        Task<?> task = queue.tasks.peek();
+        if (task == null
+                || !task.isConcurrent()
+                || !queue.running
+                || laneOf(queue) != busy
+                || spare.idleThreads == 0
+                || areClientsWriting.getAsBoolean()) {
+            return;
+        }
+        queue.tasks.remove();
+        spare.idleThreads--;
+        runOnSpareThread(queue, task);
+    }
+
+    private <T> void runOnSpareThread(Queue queue, Task<T> task) {
+        spare.pool
+                .run(task.work())
+                .onComplete(task.result())
+                .onComplete(_ -> owner.runOnContext(_ -> {
+                    spare.idleThreads++;
+                    useSpareThread(queue);
+                }));
     }
 
     private <T> void start(Lane lane, Queue queue, Task<T> task) {
@@ -151,6 +197,7 @@ final class FilterScheduler {
     private void onEnded(Lane lane, Queue queue, long tookNanos) {
         lane.idleThreads++;
         queue.scheduled = false;
+        queue.running = false;
         // Each lane has its own virtual time.
         queue.virtualNanos = laneOf(queue) == lane ? queue.virtualNanos + tookNanos : 0;
         if (!queue.tasks.isEmpty()) {

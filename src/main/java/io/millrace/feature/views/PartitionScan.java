@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -185,11 +187,7 @@ final class PartitionScan {
     }
 
     private void resume(SliceFilter filter, PayloadDecoder decoder, FilterRound round, Promise<Void> ended) {
-        runtime.scheduler()
-                .run(
-                        view.queue(),
-                        () -> round.isOver() ? Stop.ROUND_OVER : runTimeSlice(filter, round),
-                        stop -> stop != Stop.ROUND_OVER)
+        scheduleTimeSlice(filter, round)
                 .compose(stop -> switch (stop) {
                     case END_OF_SLICE, ROUND_OVER -> Future.succeededFuture(false);
                     case TIME_SLICE_OVER -> Future.succeededFuture(!round.isOver());
@@ -209,6 +207,14 @@ final class PartitionScan {
                             }
                         },
                         ended::fail);
+    }
+
+    private Future<Stop> scheduleTimeSlice(SliceFilter filter, FilterRound round) {
+        Callable<Stop> slice = () -> round.isOver() ? Stop.ROUND_OVER : runTimeSlice(filter, round);
+        Predicate<Stop> isTypical = stop -> stop != Stop.ROUND_OVER;
+        return program.isThreadSafe()
+                ? runtime.scheduler().runConcurrently(view.queue(), slice, isTypical)
+                : runtime.scheduler().run(view.queue(), slice, isTypical);
     }
 
     private Stop runTimeSlice(SliceFilter filter, FilterRound round) throws CorruptRecordException {

@@ -37,13 +37,13 @@ final class ServedView {
                     new AtomicLong());
         }
 
-        void count(RecordFilter.Verdict verdict) {
+        void count(RecordFilter.Verdict verdict, long records) {
             AtomicLong counter = switch (verdict) {
                 case ACCEPTED -> matched;
                 case REJECTED -> rejected;
                 case FAILED -> failed;
             };
-            counter.incrementAndGet();
+            counter.addAndGet(records);
         }
     }
 

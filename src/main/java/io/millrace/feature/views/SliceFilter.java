@@ -11,6 +11,7 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.SchemaTag;
 import io.millrace.partition.service.FetchedPartition;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * buffers while it is paused. Transaction markers are left out, and so are aborted records for read_committed, so the
  * consumer needs no list of aborted transactions. Confined to one thread at a time.
  */
+@SuppressWarnings("EnumOrdinal") // A map would box the count of each record.
 final class SliceFilter {
     /** Bounds the memory for a batch that decompresses to a multiple of its size. */
     private static final int MAX_MATCHED_BYTES = 512 << 10;
@@ -53,6 +55,7 @@ final class SliceFilter {
     private final ViewOutput output;
     private final ServedView.Counters counters;
     private final Clock clock;
+    private final long[] verdictCounts = new long[RecordFilter.Verdict.values().length];
     private int position;
     private long pauseNanos;
     private List<SchemaTag> missingSchemas = List.of();
@@ -80,8 +83,17 @@ final class SliceFilter {
             return filterBatches(cursor);
         } finally {
             matched = null;
+            publishCounts();
             counters.filterNanos().addAndGet(clock.nowNanos() - startNanos);
         }
+    }
+
+    /** Threads that counted each record in the view's counters would slow each other down. */
+    private void publishCounts() {
+        for (RecordFilter.Verdict verdict : RecordFilter.Verdict.values()) {
+            counters.count(verdict, verdictCounts[verdict.ordinal()]);
+        }
+        Arrays.fill(verdictCounts, 0);
     }
 
     private Stop filterBatches(LogCursor cursor) throws CorruptRecordException {
@@ -157,7 +169,7 @@ final class SliceFilter {
                     matches,
                     masked.hasSamePayloadsAs(tested) ? decoded : new DecodedRecord(masked, input.decoder()));
         }
-        counters.count(verdict);
+        verdictCounts[verdict.ordinal()]++;
         return null;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies one definition of a view to records. The filter is compiled when it is first used. Confined to the tasks of
- * the view's {@link FilterScheduler.Queue}, except where a method says otherwise.
+ * the view's {@link FilterScheduler.Queue}, unless it {@link #isThreadSafe} or a method says otherwise.
  */
 final class ViewProgram {
 
@@ -20,6 +20,7 @@ final class ViewProgram {
 
     private final ViewDefinition definition;
     private final boolean hasFilter;
+    private final boolean emitsTombstones;
     private final long version = VERSIONS.incrementAndGet();
     private volatile @Nullable RecordFilter filter;
     private final HiddenFields mask;
@@ -30,6 +31,7 @@ final class ViewProgram {
         this.failures = failures;
         this.definition = definition;
         this.hasFilter = !definition.filter().isEmpty();
+        this.emitsTombstones = definition.view().emitsTombstones();
         this.mask = HiddenFields.parse(definition.view().mask()).plus(HiddenFields.parse(definition.inheritedMask()));
         this.findings = new ViewFindings(definition);
     }
@@ -51,6 +53,11 @@ final class ViewProgram {
     /** May be called from any thread. */
     ViewFindings findings() {
         return findings;
+    }
+
+    /** Returns whether several threads may test records at once. Only the checks of masks have confined state. */
+    boolean isThreadSafe() {
+        return mask.isEmpty();
     }
 
     /** Returns whether nothing is left to compile. May be called from any thread. */
@@ -88,7 +95,7 @@ final class ViewProgram {
 
     /** Returns whether a record that does not match is returned as a tombstone. */
     boolean needsTombstone(ScannedRecord record) {
-        return definition.view().emitsTombstones() && maySupersedeMatch(record);
+        return emitsTombstones && maySupersedeMatch(record);
     }
 
     /** A filter on the key alone gives the same result for all records with that key. */

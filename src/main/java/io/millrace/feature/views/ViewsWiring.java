@@ -35,7 +35,10 @@ final class ViewsWiring implements BrokerFeature {
         this.context = context;
         this.views = new ServedViews(broker.config(), broker.heap().maxHeapBytes());
         this.scheduler = new FilterScheduler(
-                broker.vertx(), broker.clock(), Runtime.getRuntime().availableProcessors());
+                broker.vertx(),
+                broker.clock(),
+                Runtime.getRuntime().availableProcessors(),
+                broker.scheduler().budget()::areClientsWriting);
         this.monitoring = new ViewMonitoring(views, broker.clock());
         this.masks = new TopicMaskMonitor(
                 broker.vertx().getOrCreateContext(), broker.config().nodeId(), broker.clock(), validator.future());

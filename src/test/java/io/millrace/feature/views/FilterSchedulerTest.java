@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FilterSchedulerTest {
     private final Vertx vertx = Vertx.vertx();
     private final ManualClock clock = new ManualClock(0);
-    private final FilterScheduler scheduler = new FilterScheduler(vertx, clock, 1);
+    private final AtomicBoolean areClientsWriting = new AtomicBoolean();
+    private final FilterScheduler scheduler = new FilterScheduler(vertx, clock, 1, areClientsWriting::get);
 
     @AfterEach
     void stop() {
@@ -53,6 +55,40 @@ class FilterSchedulerTest {
         run(cheap, 1_000, true);
 
         assertIsNotDelayed(cheap, List.of(expensive));
+    }
+
+    @Test
+    void runsConcurrentTasksOfABusyViewBesideItsRunningOne() throws Exception {
+        FilterScheduler.Queue view = new FilterScheduler.Queue();
+        CountDownLatch others = new CountDownLatch(3);
+
+        Future<Boolean> first = scheduler.run(view, () -> others.await(1, TimeUnit.MINUTES));
+        for (int task = 0; task < 3; task++) {
+            scheduler.runConcurrently(view, () -> countDown(others), _ -> true);
+        }
+
+        assertThat(await(first)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, false"})
+    void usesNoSecondThreadWhileClientsWriteOrForAnOrdinaryTask(boolean writing, boolean concurrent) throws Exception {
+        areClientsWriting.set(writing);
+        FilterScheduler.Queue view = new FilterScheduler.Queue();
+        CountDownLatch second = new CountDownLatch(1);
+
+        Future<Boolean> first = scheduler.run(view, () -> second.await(300, TimeUnit.MILLISECONDS));
+        Future<Boolean> later = concurrent
+                ? scheduler.runConcurrently(view, () -> countDown(second), _ -> true)
+                : scheduler.run(view, () -> countDown(second));
+
+        assertThat(await(first)).isFalse();
+        assertThat(await(later)).isTrue();
+    }
+
+    private static boolean countDown(CountDownLatch latch) {
+        latch.countDown();
+        return true;
     }
 
     private void run(FilterScheduler.Queue view, int tookMs, boolean isTypical) throws Exception {
