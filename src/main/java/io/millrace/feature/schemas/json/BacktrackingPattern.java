@@ -32,11 +32,23 @@ final class BacktrackingPattern implements RegularExpression {
 
     private static final Pattern CLASS_TOKEN = Pattern.compile("\\\\(.)|([\\[&])", Pattern.DOTALL);
 
+    private static final Pattern MIN_REPEATS = Pattern.compile("\\{(\\d{1,18}+)(?:,\\d*+)?}");
+    private static final long REPEATS_PER_STEP = 10;
+
     private final String expression;
     private final Pattern pattern;
 
+    /** The mandatory repeats of something empty access nothing, so they are charged to the step that follows them. */
+    private final long stepCost;
+
     private BacktrackingPattern(String expression) {
         this.expression = expression;
+        this.stepCost = TOKEN.matcher(expression)
+                .results()
+                .map(token -> MIN_REPEATS.matcher(token.group()))
+                .filter(Matcher::lookingAt)
+                .mapToLong(repeats -> Long.parseLong(repeats.group(1)) / REPEATS_PER_STEP)
+                .reduce(1, Math::max);
         this.pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(TOKEN.matcher(expression)
                 .replaceAll(token -> Matcher.quoteReplacement(
                         token.group("choice") == null ? translate(token.group()) : token.group() + "(?=)"))));
@@ -102,7 +114,8 @@ final class BacktrackingPattern implements RegularExpression {
         }
 
         private String step() {
-            if (--remaining < 0) {
+            remaining -= stepCost;
+            if (remaining < 0) {
                 throw tooComplex(text);
             }
             return text;

@@ -61,6 +61,7 @@ class JsonValidatorTest {
         return Stream.of(
                 Arguments.of("^(?=a)(.*a){12}$", "a".repeat(30) + "!"),
                 Arguments.of("(a?|b?)".repeat(22) + "(?=c)", ""),
+                Arguments.of("(?=c)(?:(?:){2000000000}){2000000000}", "c"),
                 Arguments.of("^(?=a)(a|bc)*$", "a".repeat(500_000)));
     }
 
