@@ -31,6 +31,9 @@ row 'Kills, pauses, network partitions, disk and clock faults, and operator acti
   '^acknowledged #' 'acknowledged records checked'
 # The balancer needs more brokers than replicas. The operator actions check placements that it would change.
 step faults '^acknowledged ' "scripts/fault-test --for 30m --nodes 4 --set balance=on --features --slower 10 --slack 2 --share-classes $classes"
+# Half an hour is too short for all faults. These strike elections, leaders and coordinators.
+core=kill-leader,kill-all,rolling,pause-short,cut-leader-short,cut-controller,cut-two,unheard,disk-full,lost-segment-kill,group-commit,txn-kill,txn-deposed
+step faults-short '^acknowledged ' "scripts/fault-test --for 14m --only $core --features --slower 10 --slack 2 --share-classes $classes"
 step operator-actions '^acknowledged ' "scripts/fault-test --for 30m --only operator --features --slower 10 --slack 2 --share-classes $classes"
 
 row 'Upgrades from every earlier release under load, and the rollback to 1.0.0-rc1' \
