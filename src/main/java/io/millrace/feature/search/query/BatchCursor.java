@@ -27,11 +27,14 @@ import org.jspecify.annotations.Nullable;
  * serializes matches.
  *
  * <p>Confined to one thread at a time: the search hands it to a worker for each slice, and closes it between slices. A
- * slice ends after {@link #TIME_SLICE_NANOS} or once it has enough bytes of matches, even in the middle of a batch.
+ * slice ends at its time limit or once it has enough bytes of matches, even in the middle of a batch.
  */
 final class BatchCursor implements CandidateRecord {
-    /** The maximum duration of a time slice. */
-    static final long TIME_SLICE_NANOS = 2_000_000;
+    /** The duration of a time slice that leaves the CPU to clients. */
+    static final long YIELDING_SLICE_NANOS = 2_000_000;
+
+    /** When a time slice ends: after a time, or with this many bytes of matches. */
+    record SliceLimit(long nanos, int matchBytes) {}
 
     private static final int RECORDS_PER_TIME_CHECK = 16;
 
@@ -94,9 +97,9 @@ final class BatchCursor implements CandidateRecord {
     }
 
     /** Runs one time slice. */
-    ScanStep scan(RecordFilter filter, MatchWriter writer, Clock clock, int enoughBytes) {
+    ScanStep scan(RecordFilter filter, MatchWriter writer, Clock clock, SliceLimit limit) {
         matches = new ArrayList<>();
-        maxMatchBytes = enoughBytes;
+        maxMatchBytes = limit.matchBytes();
         matchBytes = 0;
         records = 0;
         scannedBytes = 0;
@@ -106,7 +109,7 @@ final class BatchCursor implements CandidateRecord {
         unreadable = null;
         missingSchema = null;
         lacksMemory = false;
-        long deadlineNanos = clock.nowNanos() + TIME_SLICE_NANOS;
+        long deadlineNanos = clock.nowNanos() + limit.nanos();
         while (!ended
                 && missingSchema == null
                 && !lacksMemory

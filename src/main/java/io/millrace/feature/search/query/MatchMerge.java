@@ -37,8 +37,7 @@ final class MatchMerge {
     MatchMerge(List<? extends PartitionScan> scans, SearchOrder order) {
         this.scans = new ArrayList<>(scans);
         this.order = order;
-        this.heads = new PriorityQueue<>(
-                Comparator.comparingLong(this::headRank).thenComparingInt(PartitionScan::partition));
+        this.heads = new PriorityQueue<>(this::compareHeads);
         this.searching = new PriorityQueue<>(
                 Comparator.comparingLong(PartitionScan::frontier).thenComparingInt(PartitionScan::partition));
         this.scans.forEach(scan -> scan.setQuota(MAX_HELD_BYTES / scans.size()));
@@ -52,6 +51,12 @@ final class MatchMerge {
     void add(PartitionScan scan) {
         scans.add(scan);
         queue(scan);
+    }
+
+    /** Runs several times for each match, where a composed comparator is slow. */
+    private int compareHeads(PartitionScan one, PartitionScan other) {
+        int byRank = Long.compare(headRank(one), headRank(other));
+        return byRank != 0 ? byRank : Integer.compare(one.partition(), other.partition());
     }
 
     private long headRank(PartitionScan walk) {
@@ -94,14 +99,14 @@ final class MatchMerge {
 
     /** Drops the latest matches of a full buffer, but never the first one. Returns the scans that went back. */
     Set<PartitionScan> makeRoom() {
+        Set<PartitionScan> rewound = new HashSet<>();
         if (heldBytes <= capacityBytes) {
-            return new HashSet<>();
+            return rewound;
         }
         PartitionScan first = heads.element();
         PriorityQueue<PartitionScan> tails =
                 new PriorityQueue<>(Comparator.comparingLong(this::tailRank).reversed());
         tails.addAll(heads);
-        Set<PartitionScan> rewound = new HashSet<>();
         while (heldBytes > capacityBytes && !tails.isEmpty()) {
             PartitionScan scan = tails.remove();
             if (scan.matches.size() > 1) {

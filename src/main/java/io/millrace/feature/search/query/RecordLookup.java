@@ -141,7 +141,11 @@ public final class RecordLookup {
         try {
             ScanStep step;
             do {
-                step = cursor.scan(filter, writer, clock, MAX_REPLY_BYTES);
+                step = cursor.scan(
+                        filter,
+                        writer,
+                        clock,
+                        new BatchCursor.SliceLimit(BatchCursor.YIELDING_SLICE_NANOS, MAX_REPLY_BYTES));
                 cursor.missingSchema().ifPresent(schema -> {
                     throw new SchemaNotLoadedException(schema);
                 });

@@ -2,6 +2,7 @@ package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.query.BatchCursor.SliceLimit;
 import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.HttpMemory;
@@ -57,10 +58,10 @@ final class ScanLane {
     }
 
     /** Takes reads from a queue that it shares with other lanes, and runs one time slice of each, until enough bytes are held. */
-    List<Slice> scan(Queue<BufferedRead> reads, Clock clock, int enoughBytes) {
+    List<Slice> scan(Queue<BufferedRead> reads, Clock clock, SliceLimit limit) {
         List<Slice> slices = new ArrayList<>();
         long heldBytes = 0;
-        while (heldBytes < enoughBytes) {
+        while (heldBytes < limit.matchBytes()) {
             BufferedRead read = reads.poll();
             if (read == null) {
                 break;
@@ -71,7 +72,9 @@ final class ScanLane {
                             filter,
                             writer,
                             clock,
-                            Math.min(enoughBytes, read.scan().quotaBytes()));
+                            new SliceLimit(
+                                    limit.nanos(),
+                                    Math.min(limit.matchBytes(), read.scan().quotaBytes())));
             slices.add(new Slice(this, read, step));
             if (read.cursor().lacksMemory() || read.cursor().missingSchema().isPresent()) {
                 break;

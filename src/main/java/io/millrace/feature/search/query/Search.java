@@ -1,6 +1,7 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.search.query.BatchCursor.SliceLimit;
 import io.millrace.feature.search.query.ScanLane.Slice;
 import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.feature.search.query.SearchReads.Gap;
@@ -48,6 +49,9 @@ final class Search {
     private static final long PROGRESS_MS = 500;
     /** After this many idle timer ticks, a message is sent anyway to detect a disconnected client. */
     private static final int MAX_IDLE_TICKS = 20;
+
+    /** The lanes are idle between two rounds of slices, so these are short only while they must yield. */
+    private static final long SLICE_NANOS = 10_000_000;
 
     private static final long MAX_BACKOFF_MS = 25;
     private static final int BACKOFF_FACTOR = 4;
@@ -248,14 +252,14 @@ final class Search {
         boolean yields = dependencies.workers().mustYield();
         int count = isParallel() ? awaited.size() : 1;
         Queue<BufferedRead> queue = new ConcurrentLinkedQueue<>(awaited.subList(0, count));
-        long dueNanos = dependencies.clock().nowNanos() + BatchCursor.TIME_SLICE_NANOS;
+        SliceLimit limit =
+                new SliceLimit(yields ? BatchCursor.YIELDING_SLICE_NANOS : SLICE_NANOS, reads.partitionBytes());
+        long dueNanos = dependencies.clock().nowNanos() + limit.nanos();
         List<Future<List<Slice>>> running = IntStream.range(0, Math.min(count, lanes.size()))
                 .mapToObj(index -> dependencies
                         .workers()
                         .forLane(index)
-                        .executeBlocking(
-                                () -> lanes.get(index).scan(queue, dependencies.clock(), reads.partitionBytes()),
-                                false))
+                        .executeBlocking(() -> lanes.get(index).scan(queue, dependencies.clock(), limit), false))
                 .toList();
         Future.join(running).onComplete(scanned -> {
             busy = false;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class BatchCursorTest {
     private static final RecordFilter ALL = RecordFilter.allOf(List.of());
+    private static final long SLICE_NANOS = BatchCursor.YIELDING_SLICE_NANOS;
     private static final int ENOUGH = 1 << 20;
 
     private final ManualClock clock = new ManualClock(0);
@@ -45,7 +46,7 @@ class BatchCursorTest {
     }
 
     private ScanStep scan(BatchCursor cursor) {
-        return cursor.scan(ALL, RecordView.truncatedTo(100), clock, ENOUGH);
+        return cursor.scan(ALL, RecordView.truncatedTo(100), clock, new BatchCursor.SliceLimit(SLICE_NANOS, ENOUGH));
     }
 
     private static List<Long> offsets(ScanStep step) {
@@ -73,7 +74,7 @@ class BatchCursorTest {
         ScanStep step;
 
         do {
-            step = cursor.scan(ALL, RecordView.truncatedTo(100), clock, 1_000);
+            step = cursor.scan(ALL, RecordView.truncatedTo(100), clock, new BatchCursor.SliceLimit(SLICE_NANOS, 1_000));
             assertThat(step.matches()).hasSizeLessThan(10);
             offsets.addAll(offsets(step));
             assertThat(step.nextOffset()).isEqualTo(offsets.size());
@@ -90,7 +91,8 @@ class BatchCursorTest {
             return Verdict.REJECTED;
         };
 
-        ScanStep step = cursor.scan(slow, RecordView.truncatedTo(100), clock, ENOUGH);
+        ScanStep step =
+                cursor.scan(slow, RecordView.truncatedTo(100), clock, new BatchCursor.SliceLimit(SLICE_NANOS, ENOUGH));
 
         assertThat(step.ended()).isFalse();
         assertThat(step.records()).isLessThan(50);
@@ -105,7 +107,8 @@ class BatchCursorTest {
             return Verdict.REJECTED;
         };
 
-        ScanStep step = cursor.scan(slow, RecordView.truncatedTo(100), clock, ENOUGH);
+        ScanStep step =
+                cursor.scan(slow, RecordView.truncatedTo(100), clock, new BatchCursor.SliceLimit(SLICE_NANOS, ENOUGH));
 
         assertThat(step.nextOffset()).isEqualTo(16);
         assertThat(step.bytes()).isEqualTo(batch.limit());
