@@ -31,7 +31,11 @@ final class RecordVariables implements CelVariableResolver {
     private final Set<Input> inputs;
     private final JsonValues json;
     private final TraversalBudget budget = new TraversalBudget();
-    private final Map<String, Object> computed = new HashMap<>(4);
+
+    /** Most expressions read only this variable, so the map of the others is created on demand. */
+    private @Nullable Object value;
+
+    private @Nullable Map<String, Object> others;
     private JsonTokens.@Nullable Value valueTokens;
 
     RecordVariables(CandidateRecord record, UsedFields fields, FieldSelection selection) {
@@ -71,11 +75,14 @@ final class RecordVariables implements CelVariableResolver {
 
     @Override
     public Optional<Object> find(String name) {
-        Object known = computed.get(name);
+        Object known = known(name);
         if (known == null) {
             known = compute(name);
-            if (known != null) {
-                computed.put(name, known);
+            if (name.equals("value")) {
+                value = known;
+            } else if (known != null) {
+                others = others == null ? new HashMap<>() : others;
+                others.put(name, known);
             }
         }
         return Optional.ofNullable(known);
@@ -83,7 +90,14 @@ final class RecordVariables implements CelVariableResolver {
 
     /** Returns a variable if it has already been computed. */
     Optional<Object> computed(String name) {
-        return Optional.ofNullable(computed.get(name));
+        return Optional.ofNullable(known(name));
+    }
+
+    private @Nullable Object known(String name) {
+        if (name.equals("value")) {
+            return value;
+        }
+        return others == null ? null : others.get(name);
     }
 
     private @Nullable Object compute(String name) {

@@ -46,10 +46,14 @@ public record EventPositions(Optional<Checkpoint> checkpoint, Map<Integer, Long>
         StringBuilder text = new StringBuilder(prefix.length() + 12 * offsets.size()).append(prefix);
         checkpoint.ifPresent(base ->
                 text.append('~').append(base.offset()).append('-').append(Integer.toHexString(base.checksum())));
-        offsets.forEach((partition, offset) -> (text.length() == prefix.length() ? text : text.append(','))
-                .append(partition)
-                .append(':')
-                .append(offset));
+        for (Map.Entry<Integer, Long> position : offsets.entrySet()) {
+            int partition = position.getKey();
+            long offset = position.getValue();
+            if (text.length() > prefix.length()) {
+                text.append(',');
+            }
+            text.append(partition).append(':').append(offset);
+        }
         return text.toString();
     }
 }

@@ -4,7 +4,6 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.delay.DelayHeaders;
-import io.millrace.log.record.delay.TimeText;
 import io.millrace.metadata.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -178,7 +177,18 @@ public final class DeadLetterHeaders {
     }
 
     private static long number(List<RecordHeader> headers, String key, long otherwise) {
-        String text = text(headers, key);
-        return text.length() <= MAX_DIGITS && TimeText.isNumber(text) ? Long.parseLong(text) : otherwise;
+        ByteBuffer digits = valueOf(headers, key);
+        if (digits == null || !digits.hasRemaining() || digits.remaining() > MAX_DIGITS) {
+            return otherwise;
+        }
+        long number = 0;
+        for (int at = digits.position(); at < digits.limit(); at++) {
+            int digit = digits.get(at) - '0';
+            if (digit < 0 || digit > 9) {
+                return otherwise;
+            }
+            number = 10 * number + digit;
+        }
+        return number;
     }
 }

@@ -72,7 +72,8 @@ final class RegistryDecoder implements PayloadDecoder {
 
     @Override
     public Optional<SchemaTag> missing(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
-        return framed(payload, headers, role).map(FramedPayload::tag).filter(tag -> !resolveLocally(tag));
+        FramedPayload framed = framed(payload, headers, role);
+        return framed == null || resolveLocally(framed.tag()) ? Optional.empty() : Optional.of(framed.tag());
     }
 
     /** Returns whether a payload with this tag can be decoded without waiting for the registry. */
@@ -149,20 +150,18 @@ final class RegistryDecoder implements PayloadDecoder {
 
     @Override
     public DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
-        Optional<FramedPayload> framed = framed(payload, headers, role);
-        LookupResult lookup = framed.map(this::lookupOf).orElse(null);
-        if (framed.isEmpty() || lookup == null) {
+        FramedPayload framed = framed(payload, headers, role);
+        LookupResult lookup = framed == null ? null : lookupOf(framed);
+        if (framed == null || lookup == null) {
             return new DecodedPayload(payload, Optional.empty());
         }
-        SchemaTag tag = framed.get().tag();
-        boolean mayBeNumber = WireFormat.mayBeNumber(payload, framed.get());
+        SchemaTag tag = framed.tag();
+        boolean mayBeNumber = WireFormat.mayBeNumber(payload, framed);
         if (lookup.schema().isEmpty()) {
-            return mayBeNumber
-                    ? new DecodedPayload(payload, Optional.empty())
-                    : withoutSchema(payload, framed.get(), lookup);
+            return mayBeNumber ? new DecodedPayload(payload, Optional.empty()) : withoutSchema(payload, framed, lookup);
         }
         ParsedSchema schema = lookup.schema().get();
-        Outcome<String> decoded = schema.decode(framed.get(), form);
+        Outcome<String> decoded = schema.decode(framed, form);
         if (decoded instanceof Done<String> json) {
             return new DecodedPayload(
                     utf8(json.value()), Optional.of(describe(tag, schema, Optional.empty())), lookup.history());
@@ -177,14 +176,14 @@ final class RegistryDecoder implements PayloadDecoder {
     @Override
     public Optional<JsonTokens.Value> decodeTokens(
             @Nullable ByteBuffer value, List<RecordHeader> headers, int maxBytes) {
-        Optional<FramedPayload> framed = framed(value, headers, PayloadRole.VALUE);
-        LookupResult lookup = framed.map(this::lookupOf).orElse(null);
-        if (framed.isEmpty() || lookup == null || lookup.schema().isEmpty()) {
+        FramedPayload framed = framed(value, headers, PayloadRole.VALUE);
+        LookupResult lookup = framed == null ? null : lookupOf(framed);
+        if (framed == null || lookup == null || lookup.schema().isEmpty()) {
             return Optional.empty();
         }
         return lookup.schema()
                 .get()
-                .decodeTokens(framed.get(), form, maxBytes)
+                .decodeTokens(framed, form, maxBytes)
                 .map(tokens -> new JsonTokens.Value(tokens, lookup.history()));
     }
 
@@ -211,14 +210,20 @@ final class RegistryDecoder implements PayloadDecoder {
         return ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Optional<FramedPayload> framed(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
+    /** Runs several times for each record of a scan. */
+    private @Nullable FramedPayload framed(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
+        if (payload == null) {
+            return null;
+        }
         String header = role == PayloadRole.KEY ? WireFormat.KEY_HEADER : WireFormat.VALUE_HEADER;
         ByteBuffer tag = null;
-        for (RecordHeader each : headers) {
+        for (int index = 0; index < headers.size(); index++) {
+            RecordHeader each = headers.get(index);
             tag = each.key().equals(header) ? each.value() : tag;
         }
-        return WireFormat.read(payload, tag)
-                .filter(framed -> !(framed.tag() instanceof SchemaTag.Id named) || named.id() > 0)
-                .or(() -> payload == null ? Optional.empty() : ofTopic.frame(payload, role));
+        FramedPayload framed = WireFormat.read(payload, tag).orElse(null);
+        return framed == null || (framed.tag() instanceof SchemaTag.Id named && named.id() <= 0)
+                ? ofTopic.frame(payload, role).orElse(null)
+                : framed;
     }
 }

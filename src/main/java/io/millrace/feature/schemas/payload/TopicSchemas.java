@@ -54,6 +54,7 @@ record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value, Predicat
 
     /** Frames a payload that names no schema with the topic's default schema. Empty if the topic has none. */
     Optional<FramedPayload> frame(ByteBuffer payload, PayloadRole role) {
-        return (role == PayloadRole.KEY ? key : value).map(tag -> WireFormat.unprefixed(tag, payload));
+        Optional<SchemaTag> tag = role == PayloadRole.KEY ? key : value;
+        return tag.isEmpty() ? Optional.empty() : Optional.of(WireFormat.unprefixed(tag.get(), payload));
     }
 }

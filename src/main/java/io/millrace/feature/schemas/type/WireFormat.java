@@ -42,7 +42,8 @@ public final class WireFormat {
         if (header != null && inHeader.isPresent()) {
             return Optional.of(new FramedPayload(inHeader.get(), afterTag(header, inHeader.get()), payload));
         }
-        return tag(payload).map(tag -> new FramedPayload(tag, null, afterTag(payload, tag)));
+        SchemaTag tag = tag(payload).orElse(null);
+        return tag == null ? Optional.empty() : Optional.of(new FramedPayload(tag, null, afterTag(payload, tag)));
     }
 
     /**
