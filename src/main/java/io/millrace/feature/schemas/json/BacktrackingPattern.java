@@ -2,7 +2,6 @@ package io.millrace.feature.schemas.json;
 
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.regex.RegularExpression;
-import com.networknt.schema.regex.RegularExpressions;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -32,6 +31,12 @@ final class BacktrackingPattern implements RegularExpression {
 
     private static final Pattern CLASS_TOKEN = Pattern.compile("\\\\(.)|([\\[&])", Pattern.DOTALL);
 
+    private static final Pattern ESCAPE_OR_CLASS = Pattern.compile("\\\\.|\\[(?:\\\\.|[^\\]\\\\])*+]");
+
+    /** The JDK accepts some of these, and then never matches them. */
+    private static final Pattern UNBOUNDED_LOOKBEHIND =
+            Pattern.compile("\\(\\?<[=!](?:[^()*+,]++|,(?!})|\\([^()]*+\\))*+[*+,]");
+
     private static final Pattern MIN_REPEATS = Pattern.compile("\\{(\\d{1,18}+)(?:,\\d*+)?}");
     private static final long REPEATS_PER_STEP = 10;
 
@@ -49,9 +54,14 @@ final class BacktrackingPattern implements RegularExpression {
                 .filter(Matcher::lookingAt)
                 .mapToLong(repeats -> Long.parseLong(repeats.group(1)) / REPEATS_PER_STEP)
                 .reduce(1, Math::max);
-        this.pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(TOKEN.matcher(expression)
+        if (UNBOUNDED_LOOKBEHIND
+                .matcher(ESCAPE_OR_CLASS.matcher(expression).replaceAll("x"))
+                .find()) {
+            throw new PatternSyntaxException("A lookbehind has no maximum length", expression, -1);
+        }
+        this.pattern = Pattern.compile(TOKEN.matcher(PatternEscapes.translate(expression))
                 .replaceAll(token -> Matcher.quoteReplacement(
-                        token.group("choice") == null ? translate(token.group()) : token.group() + "(?=)"))));
+                        token.group("choice") == null ? translate(token.group()) : token.group() + "(?=)")));
     }
 
     /** An invalid pattern fails only when it is applied, so that a registered schema that has one can still be loaded. */
@@ -96,7 +106,7 @@ final class BacktrackingPattern implements RegularExpression {
     private UndecidedException tooComplex(String text) {
         return new UndecidedException(
                 expression,
-                "needs too much backtracking for a string of " + text.length()
+                "needs too much backtracking or repeats a group too often for a string of " + text.length()
                         + " characters. Simplify the pattern, or shorten the string");
     }
 

@@ -61,7 +61,7 @@ final class JsonValidator {
 
     /** Uses RE2, so that no input is slow to match. Only the patterns that RE2 does not support backtrack. */
     private static RegularExpression expression(String expression) {
-        return SafePattern.compile(expression)
+        return SafePattern.compile(PatternEscapes.translate(expression))
                 .<RegularExpression>map(pattern -> text -> pattern.matcher(text).find())
                 .orElseGet(() -> BacktrackingPattern.compile(expression));
     }

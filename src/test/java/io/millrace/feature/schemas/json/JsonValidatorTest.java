@@ -26,6 +26,13 @@ class JsonValidatorTest {
                 Arguments.of("^(a|b)\\1$", "bb", "ab"),
                 Arguments.of("^[\\u0020-\\u007e]{1,2000}$", "plain", "é"),
                 Arguments.of("^(?=.*[$&&[\\]{}|*]).{3,}$", "ab[", "ab("),
+                Arguments.of("^[\\p{Letter}\\p{Mark} ]+$", "é a", "é 1"),
+                Arguments.of("^\\P{Letter}+$", "12", "1a"),
+                Arguments.of("^\\u{1F600}\\uD83D\\uDE00$", "😀😀", "😀"),
+                Arguments.of("^(?!\\s)[^\\0]+$", "abc", "a\0"),
+                Arguments.of("^\\\\u0041$", "\\u0041", "A"),
+                Arguments.of("^([\\u0020-\\u007e]|\\n)*$", "line\n".repeat(2_000), "é"),
+                Arguments.of("(?<![+*])\\d+$", "a1", "+1"),
                 Arguments.of("^(?!x){[^]*}$", "{\n}", "{"),
                 Arguments.of("^\\p{Letter}\\p{Script=Greek}$", "aβ", "ab"));
     }
@@ -79,6 +86,13 @@ class JsonValidatorTest {
 
         assertThat(errorOf(schema, JsonObject.of("other", "a"))).isEmpty();
         assertThat(errorOf(schema, JsonObject.of("code", "a"))).contains("'(a'", "regular expression");
+    }
+
+    @Test
+    void rejectsALookbehindWithoutAMaximumLength() {
+        JsonObject schema = JsonObject.of("not", JsonObject.of("pattern", "(?<=\\d+\\.\\d+)px"));
+
+        assertThat(errorOf(schema, "1.5px")).contains("lookbehind", "maximum length");
     }
 
     private static String errorOf(JsonObject schema, Object value) {
