@@ -22,7 +22,9 @@ final class RecentRead {
     /** Frees the memory of idle partitions. */
     private static final long KEEP_MS = 250;
 
-    private static final int MAX_BYTES = 512 << 10;
+    /** Holds the largest batch that producers send by default, which would otherwise be read again for each job. */
+    private static final int MAX_BYTES = 1 << 20;
+
     private static final int BATCH_ENTRY_BYTES = 80;
 
     private final HostedShareGroup host;
