@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A predicate on records. The filters of this package allow concurrent calls of {@link #test}, but no other call at that time.
+ * A predicate on records. The filters of this package allow concurrent calls of {@link #test}, and an expression also of the other methods.
  *
  * <ol>
  * <li>The result depends only on the record.

@@ -34,13 +34,16 @@ final class FilterFailures {
     private record Latest(String expression, String hint, long atNanos) {}
 
     void add(String expression, RecordFilter filter, CandidateRecord record, long nowNanos) {
-        Latest before = latest;
-        if (before != null && nowNanos - before.atNanos() >= ALERT_NANOS) {
-            byPartition.clear();
+        // Otherwise two threads could both clear the expired ranges, and one would erase the other's failure.
+        synchronized (this) {
+            Latest before = latest;
+            if (before != null && nowNanos - before.atNanos() >= ALERT_NANOS) {
+                byPartition.clear();
+            }
+            byPartition.merge(record.partition(), new Range(record.offset(), record.offset(), 1), Range::plus);
+            String hint = before != null && before.expression().equals(expression) ? before.hint() : hint(filter);
+            latest = new Latest(expression, hint, nowNanos);
         }
-        byPartition.merge(record.partition(), new Range(record.offset(), record.offset(), 1), Range::plus);
-        String hint = before != null && before.expression().equals(expression) ? before.hint() : hint(filter);
-        latest = new Latest(expression, hint, nowNanos);
     }
 
     /** Quotes nothing from a record, which the reader of an alert may not be allowed to see. */

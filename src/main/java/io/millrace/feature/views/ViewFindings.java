@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Raises alerts for what one definition of a view does to actual records. They quote nothing from a record, which the reader
- * of an alert may not be allowed to see. Confined like its {@link ViewProgram}, but any thread may call {@link #alerts}.
+ * of an alert may not be allowed to see. Confined like its {@link ViewProgram}, but any thread may call {@link #alerts} and {@link #onUnmatchedTombstone}.
  */
 final class ViewFindings {
 
