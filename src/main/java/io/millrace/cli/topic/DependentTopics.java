@@ -3,6 +3,7 @@ package io.millrace.cli.topic;
 import io.millrace.cli.client.Topics;
 import io.millrace.common.config.topic.ScheduleSettings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,12 @@ final class DependentTopics {
 
     /** Finds those whose configs the user may describe. */
     static DependentTopics find(Admin admin) throws InterruptedException, ExecutionException {
-        List<ConfigResource> all =
-                admin.listTopics().names().get().stream().map(Topics::resource).toList();
+        return among(admin, admin.listTopics().names().get());
+    }
+
+    static DependentTopics among(Admin admin, Collection<String> names)
+            throws InterruptedException, ExecutionException {
+        List<ConfigResource> all = names.stream().map(Topics::resource).toList();
         DependentTopics found = new DependentTopics();
         for (int from = 0; from < all.size(); from += TOPICS_PER_REQUEST) {
             found.add(admin, all.subList(from, Math.min(all.size(), from + TOPICS_PER_REQUEST)));

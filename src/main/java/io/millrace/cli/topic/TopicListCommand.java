@@ -79,12 +79,19 @@ final class TopicListCommand implements Callable<Integer> {
         Collection<TopicDescription> described = topics.describeExisting(names).values();
         Map<String, Long> counts = topics.recordCounts(described);
         PartitionSizes sizes = PartitionSizes.read(topics, described);
+        // A view has no size, and the offsets of its topic.
+        DependentTopics dependents = DependentTopics.among(
+                topics.admin(),
+                described.stream()
+                        .filter(topic -> sizes.of(topic) == null && counts.containsKey(topic.name()))
+                        .map(TopicDescription::name)
+                        .toList());
         return described.stream()
                 .map(topic -> new Summary(
                         topic.name(),
                         topic.partitions().size(),
                         topic.partitions().get(0).replicas().size(),
-                        counts.get(topic.name()),
+                        dependents.isView(topic.name()) ? null : counts.get(topic.name()),
                         sizes.of(topic)))
                 .toList();
     }

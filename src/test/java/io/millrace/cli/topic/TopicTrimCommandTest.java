@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,6 +71,16 @@ class TopicTrimCommandTest {
         assertThat(sizes).allMatch(bytes -> bytes > 100 && bytes < 500);
         assertThat(run("", 0, "topic list --long -b " + node.bootstrap()).out())
                 .contains("size", (sizes.get(0) + sizes.get(1)) + " B");
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void listDoesNotGiveAViewTheRecordCountOfItsTopic() {
+        run("", 0, "topic create v -c view.of=t -c view.filter=offset==0 -b " + node.bootstrap());
+
+        String listed = run("", 0, "topic list --long -b " + node.bootstrap()).out();
+
+        assertThat(listed).containsPattern("(?m)^t +2 +1 +10 ").containsPattern("(?m)^v +2 +1 +unknown ");
     }
 
     private List<Long> partitions(String field) {
