@@ -288,13 +288,18 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private static ProducerRecord<byte[], byte[]> parse(LineParser parser, byte[] line, InputPlace place) {
+    private ProducerRecord<byte[], byte[]> parse(LineParser parser, byte[] line, InputPlace place) {
         try {
             return parser.parse(line, place);
         } catch (CommandFailure invalid) {
-            throw CommandFailure.failed(
-                    invalid.message() + " This record and the following records were not produced.", invalid);
+            throw CommandFailure.failed(invalid.message() + notProduced("record"), invalid);
         }
+    }
+
+    private String notProduced(String unit) {
+        return change.dryRun()
+                ? " Nothing was produced."
+                : " This " + unit + " and the following " + unit + "s were not produced.";
     }
 
     /** Whether an empty line can be a record. */
@@ -302,11 +307,10 @@ public final class ProduceCommand implements Callable<Integer> {
         return !records && keySeparator.isEmpty() && (!encode || nullMarker.equals(Optional.of("")));
     }
 
-    private static void requireNoneEmpty(long emptyLine) {
+    private void requireNoneEmpty(long emptyLine) {
         if (emptyLine > 0) {
             throw CommandFailure.failed(
-                    "Line " + emptyLine
-                            + " is empty but is followed by more records. This line and the following lines were not produced.");
+                    "Line " + emptyLine + " is empty but is followed by more records." + notProduced("line"));
         }
     }
 
@@ -366,10 +370,11 @@ public final class ProduceCommand implements Callable<Integer> {
 
     /**
      * Each partition's open batch takes its full size from the producer's 32 MB. These may use a quarter of that. The size of a
-     * compressed batch is only an estimate, so it stays far below the default limit.
+     * compressed batch is only an estimate, so it stays far below the default limit. Still larger batches would slow down
+     * a queue, which scans a job's batch to find the job.
      */
     private static int batchBytes(int partitionCount, boolean mayBeLarge) {
-        return Math.clamp((8 << 20) / partitionCount, 16 << 10, mayBeLarge ? 1_000_000 : 256 << 10);
+        return Math.clamp((8 << 20) / partitionCount, 16 << 10, mayBeLarge ? 500_000 : 256 << 10);
     }
 
     private InputStream input() throws IOException {

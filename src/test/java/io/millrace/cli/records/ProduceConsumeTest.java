@@ -190,6 +190,14 @@ class ProduceConsumeTest {
     }
 
     @Test
+    void dryRunWithAnInvalidRecordStatesThatNothingWasProduced() {
+        int exitCode = run("{\"value\":0}\ntext", "produce any --records --dry-run");
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(last.err()).contains("Line 2", "Nothing was produced");
+    }
+
+    @Test
     void aDryRunChecksTheInputAndProducesNothing() {
         output("", "topic create dry -p 1");
 
