@@ -91,6 +91,8 @@ public final class LoadClassesCommand implements Callable<Integer> {
                 trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
                 TrainingLoad.runSearch(address(standalone, "http"), "batches");
+                commands.applyAsInt(("topic create exported -p 3 -b " + address(standalone, "kafka")).split(" ", -1));
+                TrainingLoad.runExport(address(standalone, "http"), "exported");
             }
         }
         List<String> addresses = freeAddresses(2 * NODES);

@@ -1,7 +1,9 @@
 package io.millrace.cli.start;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -34,6 +36,8 @@ final class TrainingLoad {
     private static final int TIMEOUT_SECONDS = 120;
     private static final int WORKERS = 4;
     private static final int JOBS_PER_WORKER = 800;
+    private static final long ORDER_BATCHES = 60;
+    private static final int ORDERS_PER_BATCH = 500;
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
     private static final String ORDER_SCHEMA = """
             {"type":"record","name":"Order","fields":[{"name":"total","type":"double"}]}""";
@@ -89,18 +93,48 @@ final class TrainingLoad {
                 .toArray(String[]::new)).toList();
     }
 
-    /** Posts JSON records, and searches them by their fields. The topic must exist. */
-    static void runSearch(String address, String topic) throws IOException {
-        String batch = IntStream.range(0, 500)
+    private static void postOrders(String address, String topic) throws IOException {
+        String batch = IntStream.range(0, ORDERS_PER_BATCH)
                 .mapToObj(order -> ORDER.formatted(
                         order, order % 2 == 0, order / 4.0, order % 3 == 0 ? "Rue de l’Église 1" : "High Street 2"))
                 .collect(Collectors.joining(",", "{\"records\":[", "]}"));
-        for (int count = 0; count < 60; count++) {
+        for (int count = 0; count < ORDER_BATCHES; count++) {
             post("http://" + address + "/api/v1/topics/" + topic + "/batch", batch);
         }
+    }
+
+    /** Posts JSON records, and searches them by their fields. The topic must exist. */
+    static void runSearch(String address, String topic) throws IOException {
+        postOrders(address, topic);
         for (String filter : FILTERS) {
             read(connect("http://" + address + "/topics/" + topic + "/search?from=offset:0&export=true&filter="
                     + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Posts JSON records, and exports and streams them. The topic must be empty. */
+    static void runExport(String address, String topic) throws IOException {
+        postOrders(address, topic);
+        for (int count = 0; count < 3; count++) {
+            readOrders("http://" + address + "/topics/" + topic + "/search?export=true&from=offset:0");
+            readOrders("http://" + address + "/api/v1/topics/" + topic + "/stream?from=earliest");
+        }
+    }
+
+    /** Stops after the last order, because a stream does not end. */
+    private static void readOrders(String url) throws IOException {
+        HttpURLConnection connection = connect(url);
+        try (var lines =
+                new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
+            long orders = lines.lines()
+                    .filter(line -> line.endsWith("}"))
+                    .limit(ORDER_BATCHES * ORDERS_PER_BATCH)
+                    .count();
+            if (orders < ORDER_BATCHES * ORDERS_PER_BATCH) {
+                throw new IOException(url + " returned only " + orders + " records");
+            }
+        } finally {
+            connection.disconnect();
         }
     }
 
