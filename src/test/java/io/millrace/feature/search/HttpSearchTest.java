@@ -318,7 +318,7 @@ class HttpSearchTest {
                 .contains("attachment; filename=\"exported.ndjson\"");
         List<String> lines = answer.body().lines().toList();
         assertThat(lines).hasSize(3);
-        assertThat(lines.get(0)).contains("\"value\":{\"n\":9007199254740993,\"d\":1.10},\"value_format\":\"json\"");
+        assertThat(lines.get(0)).contains("\"value\":{\"n\": 9007199254740993,\"d\":1.10},\"value_format\":\"json\"");
         assertThat(lines.get(2)).contains("\"key\":\"1\",\"key_format\":\"text\",\"value\":null");
     }
 

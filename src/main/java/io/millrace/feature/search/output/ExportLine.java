@@ -14,7 +14,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a complete record as one JSON line of an export. JSON keys and values are embedded with their numbers intact,
+ * Writes a complete record as one JSON line of an export. JSON keys and values are embedded as they are, without line breaks,
  * integers become numbers, text becomes strings, and other bytes become base64. {@code key_format} and {@code
  * value_format} give the encoding.
  *
@@ -64,38 +64,20 @@ public final class ExportLine extends RecordJson {
         json.writeString(format.lowerName());
     }
 
-    /** Copies valid JSON without the whitespace between its tokens. That takes half the time of writing its tokens again. */
+    /** Valid JSON has control characters only between its tokens, and may follow a byte order mark. */
     private void onOneLine(JsonGenerator json, ByteBuffer payload) throws IOException {
         byte[] text = Payloads.bytes(payload);
-        int length = 0;
-        for (int at = 0; at < text.length; ) {
-            if (text[at] == '"') {
-                int end = endOfString(text, at);
-                System.arraycopy(text, at, text, length, end - at);
-                length += end - at;
-                at = end;
-            } else if (text[at] > ' ') {
-                text[length++] = text[at++];
-            } else {
-                at++;
-            }
+        int start = 0;
+        while (text[start] != '{' && text[start] != '[') {
+            start++;
         }
-        writeRawValue(json, text, length);
+        for (int at = nextControl(text, start); at < text.length; at = nextControl(text, at + 1)) {
+            text[at] = ' ';
+        }
+        writeRawValue(json, text, start);
     }
 
-    private static int endOfString(byte[] text, int start) {
-        int at = start;
-        do {
-            at = ByteScan.find(text, at + 1, text.length, '"');
-        } while (at < text.length && isEscaped(text, at));
-        return Math.min(at + 1, text.length);
-    }
-
-    private static boolean isEscaped(byte[] text, int at) {
-        int first = at;
-        while (text[first - 1] == '\\') {
-            first--;
-        }
-        return (at - first) % 2 == 1;
+    private static int nextControl(byte[] text, int from) {
+        return ByteScan.findBelow(text, from, text.length, ' ');
     }
 }

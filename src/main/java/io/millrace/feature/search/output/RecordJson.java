@@ -62,11 +62,11 @@ abstract class RecordJson implements MatchWriter {
         return written;
     }
 
-    /** Writes JSON in UTF-8 as the next value. */
-    final void writeRawValue(JsonGenerator json, byte[] value, int length) throws IOException {
+    /** Writes JSON in UTF-8, from an index on, as the next value. */
+    final void writeRawValue(JsonGenerator json, byte[] value, int start) throws IOException {
         json.writeRawValue("");
         json.flush();
-        bytes.write(value, 0, length);
+        bytes.write(value, start, value.length - start);
     }
 
     /** Writes the rest of the object. */

@@ -171,14 +171,17 @@ final class Search {
             scan(awaited);
             return;
         }
-        readBuffer.trimTo(SearchReads.READ_BYTES);
         releaseLargeRecords();
         List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE, looksAhead);
+        // If matches keep the partitions of a wide read waiting, its memory instead saves reading their batches again.
+        boolean hasMoreMemory = !wanted.isEmpty() && tryReserveWideRead();
+        boolean isWide = hasMoreMemory && progress.isSelective(emittedMatches);
+        readBuffer.trimTo(hasMoreMemory && !isWide ? SearchReads.WIDE_READ_BYTES : SearchReads.READ_BYTES);
         if (!wanted.isEmpty()) {
-            read(wanted, 0);
+            read(wanted, 0, isWide);
         } else if (request.follow()) {
             followAddedPartitions();
-            read(merge.scans(), FOLLOW_WAIT_MS);
+            read(merge.scans(), FOLLOW_WAIT_MS, false);
         } else {
             finish(SearchProgress.END, progress.omissions(merge.scans()));
         }
@@ -333,10 +336,9 @@ final class Search {
         }
     }
 
-    /** A wide read is wasted if matches keep its partitions waiting. */
-    private boolean tryReadWide() {
+    private boolean tryReserveWideRead() {
         return isParallel()
-                && progress.isLongAndSelective(emittedMatches)
+                && progress.isLong()
                 && lanes.get(0).tryReserve(SearchReads.WIDE_READ_BYTES - SearchReads.READ_BYTES);
     }
 
@@ -348,7 +350,8 @@ final class Search {
     private boolean looksAhead() {
         return request.order() == SearchOrder.OLDEST
                 && isParallel()
-                && progress.isLongAndSelective(emittedMatches)
+                && progress.isLong()
+                && progress.isSelective(emittedMatches)
                 && merge.hasRoomAhead();
     }
 
@@ -359,9 +362,9 @@ final class Search {
                 && !dependencies.workers().mustYield();
     }
 
-    private void read(List<PartitionScan> wanted, int waitMs) {
+    private void read(List<PartitionScan> wanted, int waitMs, boolean isWide) {
         busy = true;
-        reads.read(wanted, waitMs, waitMs == 0 && tryReadWide()).onComplete(read -> {
+        reads.read(wanted, waitMs, isWide).onComplete(read -> {
             busy = false;
             if (ended) {
                 advance();

@@ -53,9 +53,14 @@ final class SearchProgress {
         });
     }
 
-    /** Returns whether the search has scanned more than a wide read, and few of those records have matched. */
-    boolean isLongAndSelective(long matches) {
-        return bytes > SearchReads.WIDE_READ_BYTES && matches * MIN_RECORDS_PER_MATCH < records;
+    /** Returns whether the search has scanned more than a wide read. */
+    boolean isLong() {
+        return bytes > SearchReads.WIDE_READ_BYTES;
+    }
+
+    /** Returns whether few of the scanned records have matched. */
+    boolean isSelective(long matches) {
+        return matches * MIN_RECORDS_PER_MATCH < records;
     }
 
     /** Records a skipped range. A scan may report the same range repeatedly. */

@@ -22,16 +22,17 @@ class ExportLineTest {
         FakeCandidate record = FakeCandidate.of("{ \"n\": [1.50,\n-0, 1e400] }", "[1] [2]");
 
         assertThat(line(new ExportLine(), record))
-                .isEqualTo("{\"partition\":3,\"offset\":7,\"timestamp\":1700000000000,\"key\":{\"n\":[1.50,-0,1e400]},"
-                        + "\"key_format\":\"json\",\"value\":\"[1] [2]\",\"value_format\":\"text\",\"headers\":[]}");
+                .isEqualTo(
+                        "{\"partition\":3,\"offset\":7,\"timestamp\":1700000000000,\"key\":{ \"n\": [1.50, -0, 1e400] },"
+                                + "\"key_format\":\"json\",\"value\":\"[1] [2]\",\"value_format\":\"text\",\"headers\":[]}");
     }
 
     @Test
-    void keepsTheStringsOfJsonAsTheyAre() {
+    void keepsTheStringsOfJsonAndReplacesItsLineBreaks() {
         String strings = "\"a \\\" \\\\\",\" \\u00fc \u00e9\",\"\\\\\\\" \",\"\"";
 
-        assertThat(line(new ExportLine(), FakeCandidate.of("k", " [\t" + strings.replace(",", " ,\r\n") + " ] ")))
-                .contains("\"value\":[" + strings + "],");
+        assertThat(line(new ExportLine(), FakeCandidate.of("k", "\uFEFF [\t" + strings.replace(",", ",\r\n") + "]")))
+                .contains("\"value\":[ " + strings.replace(",", ",  ") + "],");
     }
 
     @Test
