@@ -3,7 +3,6 @@ package io.millrace.cli.client;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.text.DecimalFormatSymbols;
-import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -19,12 +18,10 @@ public final class ClientWarmUp {
     }
 
     /** The steps are in the order in which a command needs them. */
-    @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue", "JavaTimeDefaultTimeZone"
-    }) // The JDK caches the results.
+    @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue"}) // The JDK caches the results.
     private static void run() {
         ClassLoader loader = ClientWarmUp.class.getClassLoader();
         loader.getResource("META-INF/MANIFEST.MF"); // Classes from a CDS archive leave the jar unopened.
-        ZoneId.systemDefault();
         DecimalFormatSymbols.getInstance(Locale.ENGLISH);
         InetAddress.getLoopbackAddress();
         Proxy.newProxyInstance(loader, new Class<?>[] {Admin.class}, (proxy, method, arguments) -> null);

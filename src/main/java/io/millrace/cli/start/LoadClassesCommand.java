@@ -91,7 +91,7 @@ public final class LoadClassesCommand implements Callable<Integer> {
                 trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
                 TrainingLoad.runSearch(address(standalone, "http"), "batches");
-                commands.applyAsInt(("topic create exported -p 3 -b " + address(standalone, "kafka")).split(" ", -1));
+                train("topic create exported --partitions 3 --bootstrap-server " + address(standalone, "kafka"));
                 TrainingLoad.runExport(address(standalone, "http"), "exported");
             }
         }
@@ -143,10 +143,12 @@ public final class LoadClassesCommand implements Callable<Integer> {
     }
 
     private void trainKafka(RunningNode broker) {
-        for (String line : TrainingLoad.kafkaCommands(address(broker, "kafka"))) {
-            if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
-                throw CommandFailure.failed("The training is incomplete, because '" + line + "' failed.");
-            }
+        TrainingLoad.kafkaCommands(address(broker, "kafka")).forEach(this::train);
+    }
+
+    private void train(String line) {
+        if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
+            throw CommandFailure.failed("The training is incomplete, because '" + line + "' failed.");
         }
     }
 
