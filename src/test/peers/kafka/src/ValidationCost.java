@@ -92,7 +92,8 @@ public final class ValidationCost {
                 .flip();
         RecordBatchValidator validator = new RecordBatchValidator();
         RecordBatchValidator.Rules rules = new RecordBatchValidator.Rules(
-                1 << 20, false, false, Long.MAX_VALUE, MAX_FUTURE_MS, Optional.empty(), 0, 1 << 20, parseRecords);
+                1 << 20, false, false, Long.MAX_VALUE, MAX_FUTURE_MS, Optional.empty(), 0, 1 << 20, parseRecords,
+                RecordBatchValidator.RecordCheck.NONE);
         return () -> validator.validateClient(bytes, rules, NOW_MS) instanceof Outcome.Done;
     }
 
