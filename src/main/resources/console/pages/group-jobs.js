@@ -113,7 +113,7 @@ function FailedJobs({ name, topic, onChange }) {
     ${load.error && html`<p class="inside quiet">${load.error.message}</p>`}
     ${page && (page.records.length > 0
       ? html`<${Table} bare airy label="Failed jobs" columns=${columns} rows=${page.records} rowKey=${({ id }) => id} />`
-      : html`<p class="inside quiet">${page.next ? 'The DLQ is too large to search here.' : 'The DLQ has no unresolved job of this queue.'}</p>`)}
+      : !page.warnings?.length && html`<p class="inside quiet">${page.next ? 'The DLQ is too large to search here.' : 'The DLQ has no unresolved job of this queue.'}</p>`)}
     ${page?.warnings?.map((warning) => html`<p class="inside quiet" key=${warning}>${warning}</p>`)}
   <//>`;
 }
