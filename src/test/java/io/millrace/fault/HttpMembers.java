@@ -2,6 +2,7 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.http.stream.EventId;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.EventStream;
@@ -28,6 +29,7 @@ final class HttpMembers implements AutoCloseable {
     private final Set<Integer> consumed = new HashSet<>();
     private final Set<Integer> streamed = new HashSet<>();
     private String lastEventId = "";
+    private long records;
 
     /** Members that join and read from now on. */
     HttpMembers(String topic, String group, HttpProbe consumerNode, String streamGroup, HttpProbe streamNode) {
@@ -53,9 +55,13 @@ final class HttpMembers implements AutoCloseable {
         return streamed;
     }
 
-    /** Reads until both have seen so many different numbers since the last commit. */
+    /**
+     * Reads until both have seen so many different numbers since the last commit. A stream that rejoins its group can repeat
+     * uncommitted records, so it is also read until its position is the end of the topic.
+     */
     void read(int count) {
-        while (streamed.size() < count) {
+        records += count;
+        while (streamed.size() < count || position() < records) {
             EventStream.Event event = events.take("message", 1).get(0);
             streamed.add(Integer.valueOf(event.fields().getString("value")));
             lastEventId = event.id();
@@ -73,6 +79,12 @@ final class HttpMembers implements AutoCloseable {
                     return consumed.size();
                 },
                 seen -> seen >= count);
+    }
+
+    private long position() {
+        return EventId.parse("The last event's ID", lastEventId).positions().offsets().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     /** Commits what both have read, and counts again from here. */
