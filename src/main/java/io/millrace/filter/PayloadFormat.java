@@ -64,10 +64,9 @@ public enum PayloadFormat {
     }
 
     private static boolean isText(byte[] bytes, int from, int to) {
-        int rest = ByteScan.findBelowOrNonAscii(bytes, from, to, ' ');
-        for (int at = ByteScan.findBelow(bytes, rest, to, ' ');
+        for (int at = ByteScan.skipText(bytes, from, to, ' ');
                 at < to;
-                at = ByteScan.findBelow(bytes, at + 1, to, ' ')) {
+                at = ByteScan.skipText(bytes, at + 1, to, ' ')) {
             boolean isAllowed = bytes[at] == ESCAPE
                     ? at + 1 < to && bytes[at + 1] == '['
                     : ALLOWED_CONTROL_CHARS.indexOf(bytes[at]) >= 0;
@@ -75,7 +74,7 @@ public enum PayloadFormat {
                 return false;
             }
         }
-        return rest == to || ByteScan.isUtf8(bytes, rest, to);
+        return true;
     }
 
     private static boolean beginsLikeJson(ByteBuffer payload) {

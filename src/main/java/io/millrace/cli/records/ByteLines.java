@@ -38,7 +38,7 @@ final class ByteLines {
         return lineNumber;
     }
 
-    /** Returns whether the last line returned is ASCII without tabs, carriage returns and lower control characters. */
+    /** Returns true only if the last line returned is UTF-8 without tabs, carriage returns and lower control characters. */
     boolean isPlain() {
         return plain;
     }
@@ -51,7 +51,7 @@ final class ByteLines {
         int plainLength = 0;
         do {
             if (plainLength == length) {
-                plainLength = ByteScan.findBelowOrNonAscii(buffer, start + length, end, '\r' + 1) - start;
+                plainLength = ByteScan.skipText(buffer, start + length, end, '\r' + 1) - start;
             }
             length = ByteScan.find(buffer, start + Math.max(length, plainLength), end, '\n') - start;
             if (length > maxLineBytes) {

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 
 /** Searches and classifies a range of bytes, eight at a time. A search that finds nothing returns the end of its range. Stateless. */
 public final class ByteScan {
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_BITS = EACH_BYTE << 7;
 
@@ -65,13 +65,35 @@ public final class ByteScan {
         return at;
     }
 
-    /** Finds a byte that is less than a bound, or is not ASCII. */
-    public static int findBelowOrNonAscii(byte[] bytes, int from, int to, int bound) {
+    /** Returns whether the bytes are well-formed UTF-8. */
+    public static boolean isUtf8(byte[] bytes, int from, int to) {
+        return skipText(bytes, from, to, 0) == to;
+    }
+
+    /**
+     * Skips well-formed UTF-8 without ASCII characters that are less than a bound. It stops at such a character, or at a byte that is not
+     * ASCII and starts a malformed part.
+     */
+    public static int skipText(byte[] bytes, int from, int to, int bound) {
+        int at = findBelowOrNonAscii(bytes, from, to, bound);
+        while (at < to && bytes[at] < 0) {
+            int end = skipNonAscii(bytes, at, to, bound);
+            if (!Utf8.isWellFormed(bytes, at, end - at)) {
+                return at;
+            }
+            at = findBelowOrNonAscii(bytes, end, to, bound);
+        }
+        return at;
+    }
+
+    private static int findBelowOrNonAscii(byte[] bytes, int from, int to, int bound) {
+        long bounds = repeated(bound);
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
             long word = word(bytes, at);
-            if ((((word - repeated(bound)) | word) & HIGH_BITS) != 0) {
-                break;
+            long found = ((word - bounds) | word) & HIGH_BITS;
+            if (found != 0) {
+                return at + (Long.numberOfTrailingZeros(found) >>> 3);
             }
         }
         while (at < to && bytes[at] >= bound) {
@@ -80,18 +102,20 @@ public final class ByteScan {
         return at;
     }
 
-    /** Returns whether the bytes are well-formed UTF-8. No character spans an ASCII word, so only the parts between those are decoded. */
-    public static boolean isUtf8(byte[] bytes, int from, int to) {
-        int unchecked = from;
-        for (int at = from; at <= to - Long.BYTES; at += Long.BYTES) {
-            if ((word(bytes, at) & HIGH_BITS) == 0) {
-                if (at > unchecked && !Utf8.isWellFormed(bytes, unchecked, at - unchecked)) {
-                    return false;
-                }
-                unchecked = at + Long.BYTES;
+    /** Also skips the short ASCII parts in between, such as the spaces of a Greek text. */
+    private static int skipNonAscii(byte[] bytes, int from, int to, int bound) {
+        int at = from;
+        while (at <= to - Long.BYTES) {
+            long word = word(bytes, at);
+            if ((word & HIGH_BITS) == 0 || hasByteBelow(word, bound)) {
+                break;
             }
+            at += Long.BYTES - (Long.numberOfLeadingZeros(word & HIGH_BITS) >>> 3);
         }
-        return Utf8.isWellFormed(bytes, unchecked, to - unchecked);
+        while (at < to && bytes[at] < 0) {
+            at++;
+        }
+        return at;
     }
 
     private static long word(byte[] bytes, int at) {

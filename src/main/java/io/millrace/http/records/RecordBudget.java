@@ -106,9 +106,6 @@ public final class RecordBudget {
 
     /** Returns whether the bytes are UTF-8 without NUL, which marks binary numbers and schema IDs. */
     public static boolean isText(ByteBuffer bytes) {
-        return ByteScan.matches(bytes, (array, from, to) -> {
-            int rest = ByteScan.findBelowOrNonAscii(array, from, to, 1);
-            return ByteScan.find(array, rest, to, '\0') == to && ByteScan.isUtf8(array, rest, to);
-        });
+        return ByteScan.matches(bytes, (array, from, to) -> ByteScan.skipText(array, from, to, 1) == to);
     }
 }

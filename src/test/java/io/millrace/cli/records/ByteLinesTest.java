@@ -28,6 +28,18 @@ class ByteLinesTest {
     }
 
     @Test
+    void takesOnlyWellFormedUtf8ForPlain() throws IOException {
+        ByteLines lines = lines("caf\u00c3\u00a9\r\ncaf\u00c3\ncaf\u00c3\u00a9\rnoir\n\u00c3\u00a9", 20);
+
+        List<Boolean> plain = new ArrayList<>();
+        while (lines.next().isPresent()) {
+            plain.add(lines.isPlain());
+        }
+
+        assertThat(plain).containsExactly(true, false, false, true);
+    }
+
+    @Test
     void refusesALineBeyondTheBoundAndNamesIt() throws IOException {
         ByteLines lines = lines("12345\n123456\n", 5);
         lines.next();

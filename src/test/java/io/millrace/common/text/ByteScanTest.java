@@ -28,7 +28,6 @@ class ByteScanTest {
             List<Object> found = List.of(
                     ByteScan.find(bytes, from, to, '"'),
                     ByteScan.findBelow(bytes, from, to, bound),
-                    ByteScan.findBelowOrNonAscii(bytes, from, to, bound),
                     ByteScan.isUtf8(bytes, from, to));
 
             assertThat(found)
@@ -36,8 +35,28 @@ class ByteScanTest {
                     .isEqualTo(List.<Object>of(
                             first(from, to, at -> bytes[at] == '"'),
                             first(from, to, at -> bytes[at] >= 0 && bytes[at] < bound),
-                            first(from, to, at -> bytes[at] < bound),
                             Utf8.isWellFormed(bytes, from, to - from)));
+        }
+    }
+
+    @Test
+    void skipsTextUpToTheFirstLowCharacterUnlessItIsMalformed() {
+        Random random = new Random(2);
+        for (int round = 0; round < 50_000; round++) {
+            byte[] bytes = text(random);
+            int from = random.nextInt(Math.min(3, bytes.length));
+            int to = Math.max(from, bytes.length - random.nextInt(3));
+            int bound = List.of(0, 1, 14, 32).get(round % 4);
+            int low = first(from, to, at -> bytes[at] >= 0 && bytes[at] < bound);
+
+            int end = ByteScan.skipText(bytes, from, to, bound);
+
+            if (Utf8.isWellFormed(bytes, from, low - from)) {
+                assertThat(end).as("round %s", round).isEqualTo(low);
+            } else {
+                assertThat(end).as("round %s", round).isLessThan(low);
+                assertThat(bytes[end]).as("round %s", round).isNegative();
+            }
         }
     }
 
