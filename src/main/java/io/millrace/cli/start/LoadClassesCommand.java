@@ -93,6 +93,9 @@ public final class LoadClassesCommand implements Callable<Integer> {
                 TrainingLoad.runSearch(address(standalone, "http"), "batches");
                 train("topic create exported --partitions 3 --bootstrap-server " + address(standalone, "kafka"));
                 TrainingLoad.runExport(address(standalone, "http"), "exported");
+                train("queue create jobs --partitions 1 --yes --http " + address(standalone, "http"));
+                train("topic create later -c schedule.target=jobs --bootstrap-server " + address(standalone, "kafka"));
+                TrainingLoad.runFailedJobs(address(standalone, "http"), "later", "jobs");
             }
         }
         List<String> addresses = freeAddresses(2 * NODES);

@@ -44,7 +44,7 @@ final class TrainingLoad {
 
     @SuppressWarnings("InlineFormatString")
     private static final String ORDER = """
-            {"value":{"order":%s,"paid":%s,"total":%s,"note":null,"items":[{"sku":"A-1"}],"delivery_address":"%s"}}""";
+            {"value":{"order":%s,"paid":%s,"total":%s,"note":null,"items":[{"sku":"A-1"}],"delivery_address":"%s"},"headers":{%s}}""";
 
     private static final List<String> FILTERS = List.of(
             "value.delivery_address == 'High Street 2' && value.total >= 124", "value.order < 2 || value.note != null");
@@ -93,10 +93,14 @@ final class TrainingLoad {
                 .toArray(String[]::new)).toList();
     }
 
-    private static void postOrders(String address, String topic) throws IOException {
+    private static void postOrders(String address, String topic, String headers) throws IOException {
         String batch = IntStream.range(0, ORDERS_PER_BATCH)
                 .mapToObj(order -> ORDER.formatted(
-                        order, order % 2 == 0, order / 4.0, order % 3 == 0 ? "Rue de l’Église 1" : "High Street 2"))
+                        order,
+                        order % 2 == 0,
+                        order / 4.0,
+                        order % 3 == 0 ? "Rue de l’Église 1" : "High Street 2",
+                        headers))
                 .collect(Collectors.joining(",", "{\"records\":[", "]}"));
         for (int count = 0; count < ORDER_BATCHES; count++) {
             post("http://" + address + "/api/v1/topics/" + topic + "/batch", batch);
@@ -105,7 +109,7 @@ final class TrainingLoad {
 
     /** Posts JSON records, and searches them by their fields. The topic must exist. */
     static void runSearch(String address, String topic) throws IOException {
-        postOrders(address, topic);
+        postOrders(address, topic, "");
         for (String filter : FILTERS) {
             read(connect("http://" + address + "/topics/" + topic + "/search?from=offset:0&export=true&filter="
                     + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
@@ -114,11 +118,29 @@ final class TrainingLoad {
 
     /** Posts JSON records, and exports and streams them. The topic must be empty. */
     static void runExport(String address, String topic) throws IOException {
-        postOrders(address, topic);
+        postOrders(address, topic, "");
         for (int count = 0; count < 3; count++) {
             readOrders("http://" + address + "/topics/" + topic + "/search?export=true&from=offset:0");
             readOrders("http://" + address + "/api/v1/topics/" + topic + "/stream?from=earliest");
         }
+    }
+
+    /** Schedules jobs, rejects them in their queue, and redrives them. */
+    static void runFailedJobs(String address, String schedule, String queue) throws IOException {
+        postOrders(address, schedule, "\"deliver-after\":\"1ms\"");
+        String base = "http://" + address + "/api/v1/topics/" + queue + "/queues/" + queue;
+        for (long left = ORDER_BATCHES * ORDERS_PER_BATCH; left > 0; ) {
+            List<String> receipts = RECEIPT.matcher(post(base + "/receive?max_records=500&wait_ms=20000", ""))
+                    .results()
+                    .map(receipt -> receipt.group(1))
+                    .toList();
+            if (receipts.isEmpty()) {
+                throw new IOException(queue + " did not get " + left + " of its jobs");
+            }
+            post(base + "/reject", "{\"receipts\":[" + String.join(",", receipts) + "]}");
+            left -= receipts.size();
+        }
+        post(base + "/redrive", "{\"all\":true}");
     }
 
     /** Stops after the last order, because a stream does not end. */
