@@ -11,7 +11,6 @@ import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
@@ -95,7 +94,7 @@ public final class FetchedRecordExtractor {
                 RecordReader record = cursor.record();
                 OutgoingRecord copy;
                 if (record.headerCount() <= RecordReader.MAX_DECODED_HEADERS) {
-                    copy = copy(record, record.key(), record.value(), record.headers());
+                    copy = copy(record, record.key(), record.value(), record.copyHeaders());
                 } else if (abridge != null) {
                     copy = copy(record, null, null, abridge.apply(record.lastHeaders(MAX_ABRIDGED_HEADERS)));
                 } else {
@@ -137,16 +136,7 @@ public final class FetchedRecordExtractor {
     private OutgoingRecord copy(
             RecordReader record, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
         return new OutgoingRecord(
-                topic, partition, record.offset(), record.timestampMs(), copy(key), copy(value), copy(headers));
-    }
-
-    private static List<RecordHeader> copy(List<RecordHeader> views) {
-        RecordHeader[] copies = new RecordHeader[views.size()];
-        Arrays.setAll(
-                copies,
-                index -> new RecordHeader(
-                        views.get(index).key(), copy(views.get(index).value())));
-        return List.of(copies);
+                topic, partition, record.offset(), record.timestampMs(), copy(key), copy(value), List.copyOf(headers));
     }
 
     /** The reader's views are valid only until the next record, and compressed batches reuse their buffer. */

@@ -324,11 +324,20 @@ public final class RecordReader implements AutoCloseable {
 
     /** Decodes the headers. */
     public List<RecordHeader> headers() throws CorruptRecordException {
-        return lastHeaders(Integer.MAX_VALUE);
+        return lastHeaders(Integer.MAX_VALUE, false);
     }
 
-    /** Decodes at most this many headers, from the end. */
+    /** Like {@link #headers}, but the values stay valid. */
+    public List<RecordHeader> copyHeaders() throws CorruptRecordException {
+        return lastHeaders(Integer.MAX_VALUE, true);
+    }
+
+    /** Copies at most this many headers, from the end. */
     public List<RecordHeader> lastHeaders(int max) throws CorruptRecordException {
+        return lastHeaders(max, true);
+    }
+
+    private List<RecordHeader> lastHeaders(int max, boolean copy) throws CorruptRecordException {
         int count = headerCount();
         for (; count > max; count--) {
             skipField(0);
@@ -336,7 +345,7 @@ public final class RecordReader implements AutoCloseable {
         }
         List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
         for (int index = 0; index < count; index++) {
-            headers.add(finishHeader(skipField(0)));
+            headers.add(finishHeader(skipField(0), copy));
         }
         return headers;
     }
@@ -348,7 +357,7 @@ public final class RecordReader implements AutoCloseable {
             int length = skipField(0);
             if (length >= prefix.length() && startsWith(at - length, prefix)) {
                 headers = headers.isEmpty() ? new ArrayList<>() : headers;
-                headers.add(finishHeader(length));
+                headers.add(finishHeader(length, false));
             } else {
                 skipField(-1);
             }
@@ -366,10 +375,15 @@ public final class RecordReader implements AutoCloseable {
     }
 
     /** Decodes the header whose name has just been passed. */
-    private RecordHeader finishHeader(int nameLength) throws CorruptRecordException {
+    private RecordHeader finishHeader(int nameLength, boolean copy) throws CorruptRecordException {
         String name = nameAt(at - nameLength, nameLength);
         int length = skipField(-1);
-        return new RecordHeader(name, length < 0 ? null : bytes.slice(at - length, length));
+        if (length < 0 || !copy) {
+            return new RecordHeader(name, length < 0 ? null : bytes.slice(at - length, length));
+        }
+        byte[] value = new byte[length];
+        bytes.get(at - length, value);
+        return new RecordHeader(name, ByteBuffer.wrap(value));
     }
 
     /** The records of a batch mostly have the same header names, so an ASCII name is decoded once. */

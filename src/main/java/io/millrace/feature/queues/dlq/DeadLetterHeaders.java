@@ -8,7 +8,9 @@ import io.millrace.metadata.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -90,24 +92,31 @@ public final class DeadLetterHeaders {
             String member,
             long timestampMs,
             int redrives) {
-        /** Returns these headers with the present name of the source topic, which may have been restored under another one. */
-        public Parsed following(ClusterImage image) {
+        /**
+         * Returns these headers with the present name of the source topic, which may have been restored under another one. They
+         * share equal values with those of the previous record, which makes thousands of them smaller and faster to compare.
+         */
+        public Parsed following(ClusterImage image, Parsed previous) {
             TopicPartition now = sourceId.flatMap(image::topic)
                     .map(topic -> new TopicPartition(topic.name(), source.partition()))
                     .orElse(source);
             return new Parsed(
                     originalHeaders,
-                    now,
-                    sourceId,
+                    shared(now, previous.source),
+                    shared(sourceId, previous.sourceId),
                     offset,
-                    groupId,
+                    shared(groupId, previous.groupId),
                     deliveries,
-                    message,
-                    reason,
-                    error,
-                    member,
+                    shared(message, previous.message),
+                    shared(reason, previous.reason),
+                    shared(error, previous.error),
+                    shared(member, previous.member),
                     timestampMs,
                     redrives);
+        }
+
+        private static <T> T shared(T value, T previous) {
+            return value.equals(previous) ? previous : value;
         }
     }
 
@@ -120,7 +129,10 @@ public final class DeadLetterHeaders {
         if (begin < 0) {
             return Optional.empty();
         }
-        List<RecordHeader> values = headers.subList(begin, headers.size());
+        Map<String, @Nullable ByteBuffer> values = new HashMap<>();
+        for (int index = begin; index < headers.size(); index++) {
+            values.put(headers.get(index).key(), headers.get(index).value());
+        }
         long partition = number(values, PARTITION, -1);
         long offset = number(values, OFFSET, -1);
         if (partition < 0 || offset < 0) {
@@ -155,19 +167,8 @@ public final class DeadLetterHeaders {
         return begin;
     }
 
-    /** Returns the value of the last header with a name. */
-    private static @Nullable ByteBuffer valueOf(List<RecordHeader> headers, String key) {
-        for (int index = headers.size() - 1; index >= 0; index--) {
-            RecordHeader header = headers.get(index);
-            if (header.key().hashCode() == key.hashCode() && header.key().equals(key)) {
-                return header.value();
-            }
-        }
-        return null;
-    }
-
-    private static String text(List<RecordHeader> headers, String key) {
-        ByteBuffer value = valueOf(headers, key);
+    private static String text(Map<String, @Nullable ByteBuffer> values, String key) {
+        ByteBuffer value = values.get(key);
         if (value == null) {
             return "";
         }
@@ -176,8 +177,8 @@ public final class DeadLetterHeaders {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static long number(List<RecordHeader> headers, String key, long otherwise) {
-        ByteBuffer digits = valueOf(headers, key);
+    private static long number(Map<String, @Nullable ByteBuffer> values, String key, long otherwise) {
+        ByteBuffer digits = values.get(key);
         if (digits == null || !digits.hasRemaining() || digits.remaining() > MAX_DIGITS) {
             return otherwise;
         }

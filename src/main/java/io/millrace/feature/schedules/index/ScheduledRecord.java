@@ -30,10 +30,8 @@ public record ScheduledRecord(
     /** Copies the reader's current record. */
     static ScheduledRecord copyOf(DueRecord due, RecordReader record, Compression compression)
             throws CorruptRecordException {
-        List<RecordHeader> headers = record.headers();
-        headers.replaceAll(header -> new RecordHeader(header.key(), copy(header.value())));
         return new ScheduledRecord(
-                due, record.timestampMs(), copy(record.key()), copy(record.value()), headers, compression);
+                due, record.timestampMs(), copy(record.key()), copy(record.value()), record.copyHeaders(), compression);
     }
 
     /** Returns what the record requests. It was valid when it was produced, but this JVM may not know its time zone. */

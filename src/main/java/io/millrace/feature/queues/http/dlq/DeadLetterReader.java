@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,8 +95,10 @@ final class DeadLetterReader {
      * @param gaps offsets without a committed record, such as transaction markers
      * @param next the next offset to read; unchanged at the end of the partition
      * @param sizeBytes the size of all records that were read
+     * @param hasLargeRecord whether one of them is larger than {@link #CHUNK_BYTES}
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long sizeBytes) {
+    record Chunk(
+            List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long sizeBytes, boolean hasLargeRecord) {
         boolean hasAllGaps() {
             return gaps.size() < MAX_GAPS;
         }
@@ -247,9 +250,7 @@ final class DeadLetterReader {
                     if (chunk.isEmpty()) {
                         return Future.succeededFuture(Optional.empty());
                     }
-                    if (chunk.get().sizeBytes() <= CHUNK_BYTES
-                            || chunk.get().deadLetters().stream()
-                                    .allMatch(letter -> letter.record().sizeBytes() <= CHUNK_BYTES)) {
+                    if (!chunk.get().hasLargeRecord()) {
                         turn.release();
                     }
                     return use.apply(chunk.get()).map(Optional::of);
@@ -259,24 +260,27 @@ final class DeadLetterReader {
     /** A large record is a chunk of its own, and one with too many headers becomes a pointer. The result is empty if the first record is denied. */
     private Optional<Chunk> decode(FetchedRecordExtractor records, long from, Turn turn) {
         List<DeadLetterRecord> letters = new ArrayList<>();
-        long[] bytes = {0};
+        LongSummaryStatistics sizes = new LongSummaryStatistics();
         List<Long> gaps = new ArrayList<>();
         long[] expected = {from};
         records.abridging(DeadLetterHeaders::withoutOriginal)
-                .admitting(size -> expected[0] == from ? turn.admits(size) : bytes[0] + size <= CHUNK_BYTES)
+                .admitting(size -> expected[0] == from ? turn.admits(size) : sizes.getSum() + size <= CHUNK_BYTES)
                 .forEach(record -> {
                     addGap(gaps, expected[0], record.offset());
                     expected[0] = record.offset() + 1;
-                    bytes[0] += record.sizeBytes();
-                    DeadLetterHeaders.read(record.headers())
-                            .ifPresent(headers ->
-                                    letters.add(new DeadLetterRecord(record, headers.following(cluster.image()))));
+                    sizes.accept(record.sizeBytes());
+                    DeadLetterHeaders.read(record.headers()).ifPresent(headers -> {
+                        var previous =
+                                letters.isEmpty() ? headers : letters.getLast().parsedHeaders();
+                        letters.add(new DeadLetterRecord(record, headers.following(cluster.image(), previous)));
+                    });
                     return true;
                 });
         addGap(gaps, expected[0], records.nextOffset());
         return turn.isDenied()
                 ? Optional.empty()
-                : Optional.of(new Chunk(letters, gaps, records.nextOffset(), bytes[0]));
+                : Optional.of(
+                        new Chunk(letters, gaps, records.nextOffset(), sizes.getSum(), sizes.getMax() > CHUNK_BYTES));
     }
 
     private static void addGap(List<Long> gaps, long from, long toExclusive) {

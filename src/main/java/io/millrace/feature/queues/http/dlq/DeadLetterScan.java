@@ -206,7 +206,7 @@ final class DeadLetterScan {
 
     /** A large record must be delivered while its read holds the permit. */
     private boolean fitsAnother(Gathered page, DeadLetterReader.Chunk last) {
-        return last.sizeBytes() <= DeadLetterReader.CHUNK_BYTES
+        return !last.hasLargeRecord()
                 && page.sizeBytes + DeadLetterReader.CHUNK_BYTES <= pageBytes
                 && page.isOneRange()
                 && page.deadLetters.size() + page.gaps.size() < Math.min(left, ENOUGH_OFFSETS)
