@@ -230,6 +230,11 @@ public final class HttpMemory {
             return fits;
         }
 
+        /** Grows for something that only makes a request faster, so it leaves most of the limit to other requests. */
+        public boolean tryGrowIfMostlyFree(long moreBytes) {
+            return isMostlyFree() && tryGrow(moreBytes);
+        }
+
         /** Grows, or throws {@link RequestRejectedException}: with {@code tooLarge} if no retry can succeed, and otherwise with 503. */
         public void grow(long moreBytes, Supplier<Problem> tooLarge) {
             if (!tryGrow(moreBytes)) {

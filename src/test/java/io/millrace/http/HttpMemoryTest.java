@@ -28,6 +28,16 @@ class HttpMemoryTest {
     }
 
     @Test
+    void optionalGrowthStopsAtHalfOfTheLimit() {
+        long granted = Stream.generate(memory::newReservation)
+                .limit(100)
+                .filter(search -> search.tryGrowIfMostlyFree(3 * MB))
+                .count();
+
+        assertThat(granted).isEqualTo(11);
+    }
+
+    @Test
     void oneRequestAtATimeExceedsTheLimit() {
         Reservation first = memory.newReservation();
         Reservation second = memory.newReservation();

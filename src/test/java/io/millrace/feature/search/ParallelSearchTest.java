@@ -7,6 +7,10 @@ import io.millrace.testkit.EventStream;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -93,6 +97,27 @@ class ParallelSearchTest {
         assertThat(ids(lines))
                 .isEqualTo(IntStream.iterate(first, id -> id + step)
                         .limit(9_000)
+                        .boxed()
+                        .toList());
+    }
+
+    /** The search drops what it has read while the client is behind, and reads it again. */
+    @ParameterizedTest
+    @CsvSource({"oldest,0,1", "newest,59999,-1"})
+    void continuesInOrderAfterTheClientHasPaused(String order, int first, int step) throws Exception {
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        URI export = node.http().uri().resolve("/topics/orders/search?export=true&order=" + order);
+        HttpURLConnection connection = (HttpURLConnection) export.toURL().openConnection();
+        connection.setRequestProperty("Accept", "*/*");
+        try (InputStream body = connection.getInputStream()) {
+            lines.write(body.readNBytes(6 << 20));
+            Thread.sleep(1_500);
+            body.transferTo(lines);
+        }
+
+        assertThat(ids(lines.toString(StandardCharsets.UTF_8)))
+                .isEqualTo(IntStream.iterate(first, id -> id + step)
+                        .limit(RECORDS)
                         .boxed()
                         .toList());
     }

@@ -85,9 +85,9 @@ final class ScanLane {
         return slices;
     }
 
-    /** Reserves more heap until {@link #releaseLargeRecords}, if it is available. */
+    /** Reserves more heap until {@link #releaseLargeRecords}, if other requests can spare it. */
     boolean tryReserve(int bytes) {
-        return largeRecords.tryGrow(bytes);
+        return largeRecords.tryGrowIfMostlyFree(bytes);
     }
 
     void releaseLargeRecords() {

@@ -128,7 +128,10 @@ final class Search {
     void begin() {
         sink.onDrain(this::advance);
         reportProgress();
-        timer = dependencies.vertx().setPeriodic(PROGRESS_MS, tick -> reportIfChanged());
+        timer = dependencies.vertx().setPeriodic(PROGRESS_MS, tick -> {
+            releaseIfClientIsBehind();
+            reportIfChanged();
+        });
         advance();
     }
 
@@ -301,6 +304,14 @@ final class Search {
             busy = false;
             advance();
         });
+    }
+
+    /** A paused client would otherwise keep the memory of a wide read from other requests. */
+    private void releaseIfClientIsBehind() {
+        if (!busy && sink.isFull()) {
+            readBuffer.releaseAll();
+            releaseLargeRecords();
+        }
     }
 
     private void releaseLargeRecords() {
