@@ -20,11 +20,14 @@ public record OutgoingRecord(
         @Nullable ByteBuffer value,
         List<RecordHeader> headers)
         implements CandidateRecord {
+    /** Even a header with an empty name and value has objects. */
+    private static final long MIN_HEADER_BYTES = 44;
+
     /** Returns the heap that the key, the value and the headers take. */
     public long sizeBytes() {
         long bytes = sizeOf(key) + sizeOf(value);
         for (RecordHeader header : headers) {
-            bytes += HeapSizes.of(header.key()) + sizeOf(header.value());
+            bytes += Math.max(MIN_HEADER_BYTES, HeapSizes.of(header.key())) + sizeOf(header.value());
         }
         return bytes;
     }

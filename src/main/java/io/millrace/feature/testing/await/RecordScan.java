@@ -185,13 +185,7 @@ public final class RecordScan implements AutoCloseable {
 
     private void keep(OutgoingRecord record) {
         // The response takes about three more copies.
-        long bytes = RECORD_OVERHEAD_BYTES
-                + 4
-                        * (size(record.key())
-                                + size(record.value())
-                                + record.headers().stream()
-                                        .mapToLong(header -> header.key().length() + size(header.value()))
-                                        .sum());
+        long bytes = RECORD_OVERHEAD_BYTES + 4 * record.sizeBytes();
         if (matches.size() == RecordWait.MAX_RECORDS || !http.memory().tryReserve(bytes)) {
             throw new RequestRejectedException(
                     ProblemCode.REPLY_TOO_LARGE,
@@ -215,10 +209,6 @@ public final class RecordScan implements AutoCloseable {
                                 .findFirst())
                         .map(problem -> " Filter: " + EmbeddedMessage.asSentence(problem))
                         .orElse("");
-    }
-
-    private static long size(@Nullable ByteBuffer payload) {
-        return payload == null ? 0 : payload.remaining();
     }
 
     private static String preview(@Nullable ByteBuffer payload) {
