@@ -89,13 +89,7 @@ public final class LoadClassesCommand implements Callable<Integer> {
             }
             if (train) {
                 trainKafka(standalone);
-                TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
-                TrainingLoad.runSearch(address(standalone, "http"), "batches");
-                train("topic create exported --partitions 3 --bootstrap-server " + address(standalone, "kafka"));
-                TrainingLoad.runExport(address(standalone, "http"), "exported");
-                train("queue create jobs --partitions 1 --yes --http " + address(standalone, "http"));
-                train("topic create later -c schedule.target=jobs --bootstrap-server " + address(standalone, "kafka"));
-                TrainingLoad.runFailedJobs(address(standalone, "http"), "later", "jobs");
+                trainHttp(standalone);
             }
         }
         List<String> addresses = freeAddresses(2 * NODES);
@@ -149,8 +143,20 @@ public final class LoadClassesCommand implements Callable<Integer> {
         TrainingLoad.kafkaCommands(address(broker, "kafka")).forEach(this::train);
     }
 
+    private void trainHttp(RunningNode broker) throws IOException, InterruptedException, ExecutionException {
+        String kafka = " --bootstrap-server " + address(broker, "kafka");
+        String http = address(broker, "http");
+        TrainingLoad.runHttpQueue(http, "sample");
+        TrainingLoad.runSearch(http, "batches");
+        train("topic create exported --partitions 3" + kafka);
+        TrainingLoad.runExport(http, "exported");
+        train("queue create jobs --partitions 1 --yes --http " + http);
+        train("topic create later -c schedule.target=jobs" + kafka);
+        TrainingLoad.runFailedJobs(http, "later", "jobs");
+    }
+
     private void train(String line) {
-        if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
+        if (commands.applyAsInt((line + " --timeout " + TIMEOUT_SECONDS).split(" ", -1)) != ExitCode.OK) {
             throw CommandFailure.failed("The training is incomplete, because '" + line + "' failed.");
         }
     }

@@ -53,7 +53,7 @@ final class TrainingLoad {
 
     /** Returns the command lines that produce and consume single records and batches, with and without idempotence. */
     static List<String> kafkaCommands(String address) {
-        String common = " --timeout " + TIMEOUT_SECONDS + " --bootstrap-server " + address;
+        String common = " --bootstrap-server " + address;
         String single = " --producers 4 --size 500 -X batch.size=1 -X linger.ms=0 -X max.request.size=1000";
         return List.of(
                 "bench produce single --create 12 --records 5000 -X enable.idempotence=false" + single + common,
