@@ -671,6 +671,8 @@
           <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
           <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
+          <!-- The default would also select integration tests whose names start with Test. -->
+          <includes><include>**/*Test.java</include></includes>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.test.tmpdir}" -Dio.netty.leakDetection.level=paranoid</argLine>
           <!-- A test that waits for what never comes fails, and prints what each thread does; without this it would hold up the build for ever. -->
           <properties>
@@ -814,8 +816,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <!-- The long tests (console, crowd, fault) come first, so that no core is idle while the last one ends. -->
-          <runOrder>alphabetical</runOrder>
+          <!-- The long test of upgrades comes first, so that no core is idle while it ends. -->
+          <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- A named test is in only one execution. -->
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One size of {@code scripts/differential-test --large all}, with few existing topics and groups. */
 @Tag("slow")
+@Tag("long")
 class LargeRequestsIT {
     @Test
     void largeRequestsGetKafkasResponses(@TempDir Path home) throws Exception {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 class LoadClassesIT {
     /** {@code bin/share-classes} discards this output, so a command line that became invalid would go unnoticed. */
     @Test
