@@ -85,6 +85,8 @@ class StartScriptIT {
                 .doesNotContain("AOTRecordTraining", "-Xms8g", "PreTouch", "javaagent");
         assertThat(run(home, "start")).contains("-XX:AOTCache=" + archive).doesNotContain("AOTReplayTraining");
         assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + archive, "-XX:-AOTReplayTraining");
+        assertThat(run(home, "start") + run(home, "start --dev")).doesNotContain("ArchiveRelocationMode");
+        assertThat(run(home, "topic list")).contains("-XX:ArchiveRelocationMode=0");
     }
 
     @ParameterizedTest
