@@ -2,6 +2,7 @@ package io.millrace.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.EventStream;
 import io.millrace.testkit.HttpNode;
@@ -42,6 +43,10 @@ class ParallelSearchTest {
 
     ParallelSearchTest(@TempDir Path dir) throws Exception {
         node = HttpNode.start(dir);
+        produceOrders(node);
+    }
+
+    private static void produceOrders(HttpNode node) throws Exception {
         node.http().createTopic("orders", PARTITIONS);
         Random random = Seeds.random("ParallelSearchTest", 0);
         List<Future<?>> sent = new ArrayList<>();
@@ -101,18 +106,27 @@ class ParallelSearchTest {
                         .toList());
     }
 
-    /** The search drops what it has read while the client is behind, and reads it again. */
+    /** The limit has room for two searches, but only if the paused one has dropped its wide read. */
     @ParameterizedTest
     @CsvSource({"oldest,0,1", "newest,59999,-1"})
-    void continuesInOrderAfterTheClientHasPaused(String order, int first, int step) throws Exception {
+    void releasesMemoryWhileItsClientIsPausedAndContinuesInOrder(String order, int first, int step, @TempDir Path dir)
+            throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        URI export = node.http().uri().resolve("/topics/orders/search?export=true&order=" + order);
-        HttpURLConnection connection = (HttpURLConnection) export.toURL().openConnection();
-        connection.setRequestProperty("Accept", "*/*");
-        try (InputStream body = connection.getInputStream()) {
-            lines.write(body.readNBytes(6 << 20));
-            Thread.sleep(1_500);
-            body.transferTo(lines);
+        try (HttpNode small = HttpNode.start(dir, "http.max.buffered.bytes", Integer.toString(10 << 20))) {
+            produceOrders(small);
+            URI export = small.http().uri().resolve("/topics/orders/search?export=true&order=" + order);
+            HttpURLConnection connection = (HttpURLConnection) export.toURL().openConnection();
+            connection.setRequestProperty("Accept", "*/*");
+            try (InputStream body = connection.getInputStream()) {
+                lines.write(body.readNBytes(10 << 20));
+                Await.until(
+                        "another search is admitted",
+                        () -> small.http()
+                                        .get("/topics/orders/search?export=true&limit=1")
+                                        .status()
+                                == 200);
+                body.transferTo(lines);
+            }
         }
 
         assertThat(ids(lines.toString(StandardCharsets.UTF_8)))
