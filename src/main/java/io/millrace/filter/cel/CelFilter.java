@@ -23,6 +23,7 @@ final class CelFilter implements RecordFilter {
     /** The programs by the largest record that their iteration limit allows. */
     private final Map<SizeClass, CelRuntime.Program> programs;
 
+    private final List<RequiredValue> required;
     private final UsedFields fields;
     private final FieldSelection selection;
     private final boolean observesValueText;
@@ -31,9 +32,11 @@ final class CelFilter implements RecordFilter {
 
     CelFilter(
             Map<SizeClass, CelRuntime.Program> programs,
+            List<RequiredValue> required,
             UsedFields fields,
             FieldSelection selection,
             Optional<String> ambiguity) {
+        this.required = required;
         this.selection = selection;
         FieldSelection value = selection.inside("value");
         this.observesValueText = (value != null && value.isWhole())
@@ -52,6 +55,9 @@ final class CelFilter implements RecordFilter {
             if (program != null
                     && ((!observesValueText && variables.tryTokens(size.maxBytes()))
                             || variables.sizeBytes() <= size.maxBytes())) {
+                if (fields.hasSeenAll() && violatesRequiredValue(variables)) {
+                    return Verdict.REJECTED;
+                }
                 Verdict verdict = test(program, record, variables);
                 fields.observe(variables, verdict == Verdict.FAILED);
                 return verdict;
@@ -61,6 +67,15 @@ final class CelFilter implements RecordFilter {
                 record,
                 "the record is " + variables.sizeBytes() + " bytes, and the maximum for filter expressions is "
                         + SizeClass.LARGE.maxBytes());
+    }
+
+    private boolean violatesRequiredValue(RecordVariables variables) {
+        for (int index = 0; index < required.size(); index++) {
+            if (required.get(index).isViolatedBy(variables.valueAsJson().orElse(null))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Verdict test(CelRuntime.Program program, CandidateRecord record, RecordVariables variables) {

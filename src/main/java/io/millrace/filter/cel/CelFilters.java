@@ -144,7 +144,12 @@ public final class CelFilters {
                                 .createProgram(rewritten));
             }
         }
-        return new CelFilter(programs, UsedFields.of(tree), selection, operands.ambiguity());
+        return new CelFilter(
+                programs,
+                RequiredValue.of(tree.getExpr()).toList(),
+                UsedFields.of(tree),
+                selection,
+                operands.ambiguity());
     }
 
     private static CelRuntime runtime(int maxTurns) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** Navigates CEL syntax trees. Stateless. */
 final class Expressions {
     static final String INDEX = "_[_]";
+    static final String AND = "_&&_";
     static final String IN = "@in";
     static final String EQUALS = "_==_";
     static final String NOT_EQUALS = "_!=_";

@@ -49,6 +49,7 @@ final class UsedFields {
     private final Set<List<String>> declaredOptional;
     private final Set<Input> inputs;
     private final Set<String> names;
+    private volatile boolean hasSeenAll;
 
     private UsedFields(List<List<String>> paths, List<CelExpr> nodes) {
         this.inputs = nodes.stream()
@@ -147,7 +148,7 @@ final class UsedFields {
     }
 
     /** Returns the path from a record variable to this expression, or an empty list if it is not a record field. */
-    private static List<String> path(CelExpr expression) {
+    static List<String> path(CelExpr expression) {
         ExprKind.Kind kind = expression.getKind();
         if (kind == ExprKind.Kind.IDENT) {
             String name = expression.ident().name();
@@ -188,6 +189,23 @@ final class UsedFields {
                 variables.computed(field.path.get(0)).ifPresent(root -> observe(field, root, failed));
             }
         }
+        if (!hasSeenAll && isEachSeen()) {
+            hasSeenAll = true;
+        }
+    }
+
+    private boolean isEachSeen() {
+        for (TestedField field : tested) {
+            if (!field.isSeen()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether records have had all fields, so that there is nothing left to {@link #observe}. */
+    boolean hasSeenAll() {
+        return hasSeenAll;
     }
 
     private static void observe(Field field, Object root, boolean failed) {

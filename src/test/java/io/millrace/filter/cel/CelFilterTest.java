@@ -51,6 +51,25 @@ class CelFilterTest {
         assertThat(test("value.name.matches('^a.c$')")).isEqualTo(ACCEPTED);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        {"city":"Oslo","n":1.0}              ; ACCEPTED
+        {"city":"Lyon","n":1,"city":"Oslo"}  ; ACCEPTED
+        {"city":"Lyon","n":1}                ; REJECTED
+        {"city":"Lyon"}                      ; REJECTED
+        {"city":"Oslo"}                      ; FAILED
+        {"n":1}                              ; FAILED
+        {"city":"Lyon","n":1                 ; FAILED
+        Lyon                                 ; FAILED
+        """)
+    void reportsMalformedRecordsAlsoAfterItHasSeenAllFields(String value, Verdict expected) {
+        RecordFilter filter = compiled("value.city == 'Oslo' && value.n == 1");
+        assertThat(filter.test(FakeCandidate.of("k", "{\"city\":\"Oslo\",\"n\":1}")))
+                .isEqualTo(ACCEPTED);
+
+        assertThat(filter.test(FakeCandidate.of("k", value))).isEqualTo(expected);
+    }
+
     @Test
     void seesTheRestOfTheRecord() {
         assertThat(test("key == 'k' && partition == 3 && offset == 7")).isEqualTo(ACCEPTED);

@@ -9,6 +9,7 @@ import io.millrace.filter.DeclaredType.Field;
 import io.millrace.filter.FieldHistory;
 import io.millrace.filter.FilterCompilation;
 import io.millrace.filter.FilterCompilation.Compiled;
+import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
 import io.millrace.filter.RandomPayloads;
 import io.millrace.filter.RecordFilter;
@@ -94,6 +95,39 @@ class FieldSelectionPropertyTest {
                         .isEqualTo(List.of(complete.test(record), hints(complete)));
                 verdicts.add(verdict);
             }
+        }
+        assertThat(verdicts).containsExactly(Verdict.values());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void rejectsByARequiredValueOnlyWhatTheWholeExpressionDoesNotAccept(int seed) {
+        RandomPayloads random = new RandomPayloads(Seeds.random("required value", seed));
+        List<FieldHistory> histories = List.of(FieldHistory.NONE, evolved());
+        List<String> required = List.of(
+                "value.a == 1", "value.city == 'x'", "'1' == value['b']", "value.a.a == true", "value.added.a == 2");
+        Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
+
+        for (int round = 0; round < 60; round++) {
+            String expression = random.oneOf(List.of("%1$s", "%1$s && %2$s", "%2$s && %1$s", "%2$s && %1$s || %2$s"))
+                    .formatted(random.oneOf(required), condition(random));
+            RecordFilter quick = compile(expression);
+            RecordFilter evaluated = compile("(" + expression + ") || false");
+            for (int offset = 0; offset < 300; offset++) {
+                Candidate record =
+                        new Candidate(0, offset, 0, random.next(), random.next(), List.of(), random.oneOf(histories));
+
+                Verdict verdict = quick.test(record);
+
+                // The parser tolerates some malformed UTF-8, which need not be reported in a record that cannot match.
+                boolean isLenient =
+                        verdict == Verdict.REJECTED && PayloadFormat.of(record.value()) == PayloadFormat.BINARY;
+                assertThat(evaluated.test(record))
+                        .as(() -> expression + " on " + text(record.key()) + " and " + text(record.value()))
+                        .isIn(verdict, isLenient ? Verdict.FAILED : verdict);
+                verdicts.add(verdict);
+            }
+            assertThat(quick.unseenFields()).isEqualTo(evaluated.unseenFields());
         }
         assertThat(verdicts).containsExactly(Verdict.values());
     }
