@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The cluster as the leader of one schedule partition sees it, in one leader epoch. Futures complete on the calling
@@ -33,8 +34,8 @@ public interface DeliveryCluster {
     /** Ends the transaction, and returns the identity for the next one. */
     Future<Outcome<ProducerIdentity>> end(ProducerIdentity producer, boolean commit);
 
-    /** Returns the target partition of a record, or an error if the metadata shows that it cannot accept records now. */
-    Outcome<TopicPartition> targetOf(ScheduledRecord record);
+    /** Returns a function for one round. It gives a record's target partition, or an error if the present metadata shows that it cannot accept records. */
+    Function<ScheduledRecord, Outcome<TopicPartition>> targets();
 
     /** Returns the DLQ partition, after creating its topic if necessary. */
     Future<Outcome<TopicPartition>> deadLetterPartition();

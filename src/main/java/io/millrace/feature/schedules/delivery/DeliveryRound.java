@@ -71,14 +71,15 @@ final class DeliveryRound {
         this.nowMs = nowMs;
         this.givesUp = givesUp;
         this.failedAppends = failedAppends;
+        Function<ScheduledRecord, Outcome<TopicPartition>> targets = cluster.targets();
         for (ScheduledRecord record : records) {
-            if (!route(record)) {
-                break; // The metadata can change at any time, so a later record could overtake this one.
+            if (!route(record, targets)) {
+                break; // No later record may overtake this one.
             }
         }
     }
 
-    private boolean route(ScheduledRecord record) {
+    private boolean route(ScheduledRecord record, Function<ScheduledRecord, Outcome<TopicPartition>> targets) {
         Outcome<Instruction.Deliver> instruction = record.instruction();
         if (instruction instanceof Outcome.Refused<Instruction.Deliver> invalid) {
             rejected.add(new Rejected(record, invalid.error().message()));
@@ -88,7 +89,7 @@ final class DeliveryRound {
             repetitions.put(record.due().offset(), repetition);
             repeatingBytes += DELIVERY_BYTES + record.payloadBytes();
         });
-        Outcome<TopicPartition> target = unlessFailed(cluster.targetOf(record), record);
+        Outcome<TopicPartition> target = unlessFailed(targets.apply(record), record);
         if (target instanceof Outcome.Refused<TopicPartition> refused) {
             onUnavailable(List.of(record), refused.error().message());
             return givesUp;
@@ -99,9 +100,11 @@ final class DeliveryRound {
     }
 
     private Outcome<TopicPartition> unlessFailed(Outcome<TopicPartition> found, ScheduledRecord record) {
+        if (!givesUp) {
+            return found;
+        }
         return found.flatMap(partition -> failedAppends
                 .errorFor(partition, record.due().dueMs())
-                .filter(error -> givesUp)
                 .map(error -> Outcome.<TopicPartition>refused(Reason.TIMED_OUT, error))
                 .orElse(found));
     }

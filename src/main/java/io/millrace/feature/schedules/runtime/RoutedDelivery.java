@@ -26,9 +26,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Sends a dispatcher's requests to the brokers that the metadata names. Confined to the schedules' thread. */
 final class RoutedDelivery implements DeliveryCluster {
@@ -108,13 +110,14 @@ final class RoutedDelivery implements DeliveryCluster {
     }
 
     @Override
-    public Outcome<TopicPartition> targetOf(ScheduledRecord record) {
+    public Function<ScheduledRecord, Outcome<TopicPartition>> targets() {
         ClusterImage image = services.cluster().image();
         String name = hosted.log().config().schedule().target();
         Optional<String> unusable = ScheduleTopics.targetError(image, name);
         TopicRegistration source = image.topicsById().get(hosted.topicId());
         if (unusable.isPresent() || source == null) {
-            return Outcome.refused(Reason.INVALID_TOPIC, unusable.orElse("The schedule topic has been deleted."));
+            return record ->
+                    Outcome.refused(Reason.INVALID_TOPIC, unusable.orElse("The schedule topic has been deleted."));
         }
         TopicRegistration target = image.topic(name).orElseThrow();
         TargetPartitioner partitioner = new TargetPartitioner(
@@ -124,7 +127,9 @@ final class RoutedDelivery implements DeliveryCluster {
                 hosted.topicPartition().partition(),
                 source.partitions().size(),
                 target.partitions().size());
-        return writable(image, target, partitioner.partitionOf(record));
+        Map<Integer, Outcome<TopicPartition>> known = new HashMap<>();
+        Function<Integer, Outcome<TopicPartition>> lookUp = number -> writable(image, target, number);
+        return record -> known.computeIfAbsent(partitioner.partitionOf(record), lookUp);
     }
 
     /** The coordinator could not end a transaction that includes a partition which rejects its marker. */

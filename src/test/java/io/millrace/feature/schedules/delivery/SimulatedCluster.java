@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
@@ -237,12 +238,14 @@ final class SimulatedCluster {
         }
 
         @Override
-        public Outcome<TopicPartition> targetOf(ScheduledRecord record) {
+        public Function<ScheduledRecord, Outcome<TopicPartition>> targets() {
             plannedAtMs = clock.nowMs();
-            int partition = record.key() == null ? 0 : 1;
-            return targetOffline && partition == 1
-                    ? error(Reason.LEADER_NOT_AVAILABLE)
-                    : Outcome.done(TARGETS.get(partition));
+            return record -> {
+                int partition = record.key() == null ? 0 : 1;
+                return targetOffline && partition == 1
+                        ? error(Reason.LEADER_NOT_AVAILABLE)
+                        : Outcome.done(TARGETS.get(partition));
+            };
         }
 
         @Override
