@@ -10,6 +10,7 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RepeatedHeaders;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -32,6 +33,7 @@ public final class FetchedRecordExtractor {
     private @Nullable RecordBudget budget;
     private LongConsumer onTooManyHeaders = this::rejectAsTooLarge;
     private @Nullable UnaryOperator<List<RecordHeader>> abridge;
+    private @Nullable RepeatedHeaders repeated;
 
     /**
      * Starts at {@code offset}.
@@ -73,6 +75,12 @@ public final class FetchedRecordExtractor {
         return this;
     }
 
+    /** Makes the records of {@link #forEach} share the headers that they repeat. */
+    public FetchedRecordExtractor sharingHeaders() {
+        repeated = new RepeatedHeaders();
+        return this;
+    }
+
     private void rejectAsTooLarge(long offset) {
         throw new RequestRejectedException(RecordBudget.tooLargeError(partition, offset));
     }
@@ -94,7 +102,8 @@ public final class FetchedRecordExtractor {
                 RecordReader record = cursor.record();
                 OutgoingRecord copy;
                 if (record.headerCount() <= RecordReader.MAX_DECODED_HEADERS) {
-                    copy = copy(record, record.key(), record.value(), record.copyHeaders());
+                    List<RecordHeader> headers = repeated == null ? record.copyHeaders() : record.copyHeaders(repeated);
+                    copy = copy(record, record.key(), record.value(), headers);
                 } else if (abridge != null) {
                     copy = copy(record, null, null, abridge.apply(record.lastHeaders(MAX_ABRIDGED_HEADERS)));
                 } else {

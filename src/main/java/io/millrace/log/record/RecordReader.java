@@ -332,6 +332,23 @@ public final class RecordReader implements AutoCloseable {
         return lastHeaders(Integer.MAX_VALUE, true);
     }
 
+    /** Like {@link #copyHeaders()}, but shares those that an earlier record had. */
+    public List<RecordHeader> copyHeaders(RepeatedHeaders earlier) throws CorruptRecordException {
+        int count = headerCount();
+        List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
+        for (int position = count - 1; position >= 0; position--) {
+            int start = at;
+            at += earlier.match(position, bytes, start, recordEnd);
+            if (at > start) {
+                headers.add(earlier.at(position));
+            } else {
+                headers.add(finishHeader(skipField(0), true));
+                earlier.put(position, headers.getLast(), bytes, start, at);
+            }
+        }
+        return headers;
+    }
+
     /** Copies at most this many headers, from the end. */
     public List<RecordHeader> lastHeaders(int max) throws CorruptRecordException {
         return lastHeaders(max, true);

@@ -155,11 +155,13 @@ class RecordBatchFuzzTest extends FuzzTarget {
 
     private static List<Content> read(RecordBatch batch) throws CorruptRecordException {
         List<Content> records = new ArrayList<>();
+        RepeatedHeaders repeated = new RepeatedHeaders();
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {
                 List<RecordHeader> headers = reader.headers().stream()
                         .map(header -> new RecordHeader(header.key(), copy(header.value())))
                         .toList();
+                assertThat(reader.copyHeaders(repeated)).isEqualTo(headers);
                 records.add(new Content(
                         reader.offset(), reader.timestampMs(), copy(reader.key()), copy(reader.value()), headers));
             }

@@ -10,9 +10,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -152,6 +157,39 @@ class RecordReaderTest {
         assertThat(org.xerial.snappy.Snappy.isValidCompressedBuffer(block)).isEqualTo(size < 2 << 20);
         assertThat(new org.xerial.snappy.SnappyInputStream(new ByteArrayInputStream(block)).readAllBytes())
                 .isEqualTo(plain);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void sharesOnlyTheHeadersThatARecordRepeats(Compression compression) throws CorruptRecordException {
+        Random random = Seeds.random("repeated headers " + compression, 0);
+        List<RecordHeader> choices = List.of(
+                new RecordHeader("a", null),
+                new RecordHeader("a", text("")),
+                new RecordHeader("a", text("1")),
+                new RecordHeader("a", text("12")),
+                new RecordHeader("", text("a")),
+                new RecordHeader("é", text("x".repeat(600))));
+        List<List<RecordHeader>> written = Stream.generate(() -> random.ints(random.nextInt(40), 0, choices.size())
+                        .mapToObj(choices::get)
+                        .toList())
+                .limit(200)
+                .toList();
+        RecordBatchBuilder builder = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL);
+        written.forEach(headers -> builder.append(0, null, null, headers));
+        RepeatedHeaders repeated = new RepeatedHeaders();
+        List<List<RecordHeader>> read = new ArrayList<>();
+
+        try (RecordReader reader = RecordReader.open(new RecordBatch().wrap(builder.build(), 0))) {
+            while (reader.next()) {
+                read.add(reader.copyHeaders(repeated));
+            }
+        }
+
+        assertThat(read).isEqualTo(written);
+        Set<RecordHeader> objects = Collections.newSetFromMap(new IdentityHashMap<>());
+        read.forEach(objects::addAll);
+        assertThat(objects).hasSizeLessThan(read.stream().mapToInt(List::size).sum());
     }
 
     @Test

@@ -4,15 +4,11 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.delay.DelayHeaders;
-import io.millrace.metadata.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the headers of DLQ records: first the unchanged source headers, then Kafka's six, then Millrace's
@@ -29,18 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeadLetterHeaders {
     public static final String TOPIC = DelayHeaders.DLQ_TOPIC;
-    private static final String PARTITION = "__dlq.errors.partition";
-    private static final String OFFSET = "__dlq.errors.offset";
-    private static final String GROUP = "__dlq.errors.group";
-    private static final String DELIVERIES = "__dlq.errors.delivery.count";
-    private static final String MESSAGE = "__dlq.errors.message";
-    private static final String REASON = "dlq.reason";
-    private static final String ERROR = "dlq.error";
-    private static final String MEMBER = "dlq.member";
-    private static final String TIMESTAMP = "dlq.timestamp";
-    private static final String REDRIVES = "dlq.redrives";
-    private static final String TOPIC_ID = "dlq.topic.id";
-    private static final int MAX_DIGITS = 18;
+    static final String PARTITION = "__dlq.errors.partition";
+    static final String OFFSET = "__dlq.errors.offset";
+    static final String GROUP = "__dlq.errors.group";
+    static final String DELIVERIES = "__dlq.errors.delivery.count";
+    static final String MESSAGE = "__dlq.errors.message";
+    static final String REASON = "dlq.reason";
+    static final String ERROR = "dlq.error";
+    static final String MEMBER = "dlq.member";
+    static final String TIMESTAMP = "dlq.timestamp";
+    static final String REDRIVES = "dlq.redrives";
+    static final String TOPIC_ID = "dlq.topic.id";
 
     private DeadLetterHeaders() {}
 
@@ -91,66 +86,14 @@ public final class DeadLetterHeaders {
             String error,
             String member,
             long timestampMs,
-            int redrives) {
-        /**
-         * Returns these headers with the present name of the source topic, which may have been restored under another one. They
-         * share equal values with those of the previous record, which makes thousands of them smaller and faster to compare.
-         */
-        public Parsed following(ClusterImage image, Parsed previous) {
-            TopicPartition now = sourceId.flatMap(image::topic)
-                    .map(topic -> new TopicPartition(topic.name(), source.partition()))
-                    .orElse(source);
-            return new Parsed(
-                    originalHeaders,
-                    shared(now, previous.source),
-                    shared(sourceId, previous.sourceId),
-                    offset,
-                    shared(groupId, previous.groupId),
-                    deliveries,
-                    shared(message, previous.message),
-                    shared(reason, previous.reason),
-                    shared(error, previous.error),
-                    shared(member, previous.member),
-                    timestampMs,
-                    redrives);
-        }
-
-        private static <T> T shared(T value, T previous) {
-            return value.equals(previous) ? previous : value;
-        }
-    }
+            int redrives) {}
 
     /**
      * Parses the headers, or returns empty if they are not those of a DLQ record. If the record was sent to a DLQ more
      * than once, the latest headers apply.
      */
     public static Optional<Parsed> read(List<RecordHeader> headers) {
-        int begin = lastStart(headers);
-        if (begin < 0) {
-            return Optional.empty();
-        }
-        Map<String, @Nullable ByteBuffer> values = new HashMap<>();
-        for (int index = begin; index < headers.size(); index++) {
-            values.put(headers.get(index).key(), headers.get(index).value());
-        }
-        long partition = number(values, PARTITION, -1);
-        long offset = number(values, OFFSET, -1);
-        if (partition < 0 || offset < 0) {
-            return Optional.empty();
-        }
-        return Optional.of(new Parsed(
-                List.copyOf(headers.subList(0, begin)),
-                new TopicPartition(text(values, TOPIC), (int) partition),
-                TopicId.parse(text(values, TOPIC_ID)),
-                offset,
-                text(values, GROUP),
-                (int) number(values, DELIVERIES, 0),
-                text(values, MESSAGE),
-                text(values, REASON),
-                text(values, ERROR),
-                text(values, MEMBER),
-                number(values, TIMESTAMP, -1),
-                (int) number(values, REDRIVES, 0)));
+        return new DeadLetterHeaderParser(id -> Optional.empty()).parse(headers);
     }
 
     /** Returns the headers without those of the source record. */
@@ -159,37 +102,11 @@ public final class DeadLetterHeaders {
         return begin < 0 ? List.of() : headers.subList(begin, headers.size());
     }
 
-    private static int lastStart(List<RecordHeader> headers) {
+    static int lastStart(List<RecordHeader> headers) {
         int begin = headers.size() - 1;
         while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {
             begin--;
         }
         return begin;
-    }
-
-    private static String text(Map<String, @Nullable ByteBuffer> values, String key) {
-        ByteBuffer value = values.get(key);
-        if (value == null) {
-            return "";
-        }
-        byte[] bytes = new byte[value.remaining()];
-        value.get(value.position(), bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    private static long number(Map<String, @Nullable ByteBuffer> values, String key, long otherwise) {
-        ByteBuffer digits = values.get(key);
-        if (digits == null || !digits.hasRemaining() || digits.remaining() > MAX_DIGITS) {
-            return otherwise;
-        }
-        long number = 0;
-        for (int at = digits.position(); at < digits.limit(); at++) {
-            int digit = digits.get(at) - '0';
-            if (digit < 0 || digit > 9) {
-                return otherwise;
-            }
-            number = 10 * number + digit;
-        }
-        return number;
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RepeatedHeaders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class RecordLoader {
     private final long maxKeptBytes;
     private final Map<Long, DueRecord> expected = new HashMap<>();
     private final Map<DueRecord, ScheduledRecord> kept = new HashMap<>();
+    private final RepeatedHeaders repeated = new RepeatedHeaders();
     private long keptBytes;
     private boolean reachedReadLimit;
 
@@ -88,7 +90,7 @@ public final class RecordLoader {
                         ? expected.remove(record.offset())
                         : null;
                 if (due != null) {
-                    ScheduledRecord copy = ScheduledRecord.copyOf(due, record, compression);
+                    ScheduledRecord copy = ScheduledRecord.copyOf(due, record, compression, repeated);
                     kept.put(due, copy);
                     keptBytes += copy.sizeBytes();
                 }

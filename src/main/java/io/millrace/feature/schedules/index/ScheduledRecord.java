@@ -8,6 +8,7 @@ import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RepeatedHeaders;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,15 @@ public record ScheduledRecord(
     private static final int OVERHEAD_BYTES = 128;
 
     /** Copies the reader's current record. */
-    static ScheduledRecord copyOf(DueRecord due, RecordReader record, Compression compression)
+    static ScheduledRecord copyOf(DueRecord due, RecordReader record, Compression compression, RepeatedHeaders repeated)
             throws CorruptRecordException {
         return new ScheduledRecord(
-                due, record.timestampMs(), copy(record.key()), copy(record.value()), record.copyHeaders(), compression);
+                due,
+                record.timestampMs(),
+                copy(record.key()),
+                copy(record.value()),
+                record.copyHeaders(repeated),
+                compression);
     }
 
     /** Returns what the record requests. It was valid when it was produced, but this JVM may not know its time zone. */

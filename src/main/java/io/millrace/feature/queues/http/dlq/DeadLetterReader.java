@@ -1,6 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
+import com.google.common.collect.Sets;
 import io.millrace.common.Clock;
+import io.millrace.feature.queues.dlq.DeadLetterHeaderParser;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.http.dlq.ReadPermits.Turn;
 import io.millrace.feature.queues.partition.LargeRecordPermit;
@@ -219,12 +221,10 @@ final class DeadLetterReader {
     /** Returns those of the offsets that have no record, although the log start offset has not passed them. */
     Future<Set<Long>> missing(TopicRegistration topic, int partition, Collection<Long> offsets) {
         return span(topic, partition).compose(span -> {
-            NavigableSet<Long> wanted = new TreeSet<>(offsets).tailSet(span.first(), true);
+            NavigableSet<Long> wanted = new TreeSet<>(offsets);
+            wanted.headSet(span.first()).clear();
             return find(topic, partition, span, wanted, (batches, here) -> Future.succeededFuture())
-                    .map(found -> {
-                        wanted.removeIf(found::contains);
-                        return wanted;
-                    });
+                    .map(found -> found.size() == wanted.size() ? Set.of() : Sets.difference(wanted, found));
         });
     }
 
@@ -263,17 +263,17 @@ final class DeadLetterReader {
         LongSummaryStatistics sizes = new LongSummaryStatistics();
         List<Long> gaps = new ArrayList<>();
         long[] expected = {from};
-        records.abridging(DeadLetterHeaders::withoutOriginal)
+        DeadLetterHeaderParser parser =
+                new DeadLetterHeaderParser(id -> cluster.image().topic(id).map(TopicRegistration::name));
+        records.sharingHeaders()
+                .abridging(DeadLetterHeaders::withoutOriginal)
                 .admitting(size -> expected[0] == from ? turn.admits(size) : sizes.getSum() + size <= CHUNK_BYTES)
                 .forEach(record -> {
                     addGap(gaps, expected[0], record.offset());
                     expected[0] = record.offset() + 1;
                     sizes.accept(record.sizeBytes());
-                    DeadLetterHeaders.read(record.headers()).ifPresent(headers -> {
-                        var previous =
-                                letters.isEmpty() ? headers : letters.getLast().parsedHeaders();
-                        letters.add(new DeadLetterRecord(record, headers.following(cluster.image(), previous)));
-                    });
+                    parser.parse(record.headers())
+                            .ifPresent(headers -> letters.add(new DeadLetterRecord(record, headers)));
                     return true;
                 });
         addGap(gaps, expected[0], records.nextOffset());
@@ -294,13 +294,17 @@ final class DeadLetterReader {
      * monopolize the CPU. The time in which a redrive waits for its writes counts as a pause.
      */
     <T> Future<T> runThrottled(Callable<T> work) {
-        long beganNanos = clock.nowNanos();
-        return workers.executeBlocking(work, false).compose(done -> {
+        Callable<T> timed = () -> {
+            long beganNanos = clock.nowNanos();
+            T result = work.call();
             long nowNanos = clock.nowNanos();
-            long restNanos = restedAtNanos.updateAndGet(previous -> Math.min(
-                            nowNanos + MAX_PAUSE_NANOS,
-                            Math.max(previous, beganNanos - MAX_PAUSE_NANOS) + 2 * (nowNanos - beganNanos)))
-                    - nowNanos;
+            restedAtNanos.updateAndGet(previous -> Math.min(
+                    nowNanos + MAX_PAUSE_NANOS,
+                    Math.max(previous, beganNanos - MAX_PAUSE_NANOS) + 2 * (nowNanos - beganNanos)));
+            return result;
+        };
+        return workers.executeBlocking(timed, false).compose(done -> {
+            long restNanos = restedAtNanos.get() - clock.nowNanos();
             return restNanos < 1_000_000
                     ? Future.succeededFuture(done)
                     : vertx.timer(restNanos, TimeUnit.NANOSECONDS).map(done);

@@ -99,7 +99,8 @@ final class DeadLetterScan {
             long logStart,
             ResolvedDeadLetters resolved,
             List<DeadLetterRecord> deadLetters,
-            List<Long> gaps) {
+            List<Long> gaps,
+            boolean hasLargeRecord) {
         /** Adds the unresolved offsets that have no record, which would otherwise stay unresolved forever. */
         List<Long> withGaps(List<Long> offsets) {
             return Stream.concat(offsets.stream(), gaps.stream().filter(resolved::isOpen))
@@ -199,7 +200,8 @@ final class DeadLetterScan {
                                     return fitsAnother(page, chunk)
                                                     && page.next < known.span().end()
                                             ? Future.succeededFuture(Optional.<Boolean>empty())
-                                            : deliver(known, page, take).map(Optional::of);
+                                            : deliver(known, page, chunk.hasLargeRecord(), take)
+                                                    .map(Optional::of);
                                 }))
                 .compose(more -> more.map(Future::succeededFuture).orElseGet(() -> readPage(known, page, take)));
     }
@@ -213,12 +215,19 @@ final class DeadLetterScan {
                 && !selection.isChosen();
     }
 
-    private Future<Boolean> deliver(Bounds known, Gathered page, Function<Page, Future<Boolean>> take) {
+    private Future<Boolean> deliver(
+            Bounds known, Gathered page, boolean hasLargeRecord, Function<Page, Future<Boolean>> take) {
         left -= page.deadLetters.size();
         offset = page.next;
         return page.deadLetters.isEmpty()
                 ? Future.succeededFuture(true)
-                : take.apply(new Page(partition, known.span().first(), known.resolved(), page.deadLetters, page.gaps));
+                : take.apply(new Page(
+                        partition,
+                        known.span().first(),
+                        known.resolved(),
+                        page.deadLetters,
+                        page.gaps,
+                        hasLargeRecord));
     }
 
     /** Payloads are decoded only if there is a filter. */

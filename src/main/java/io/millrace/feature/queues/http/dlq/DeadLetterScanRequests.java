@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 final class DeadLetterScanRequests {
     /** The size of the pages of a redrive, which writes three states for each. */
-    static final int PAGE_BYTES = (int) Math.min(6 << 20, Runtime.getRuntime().maxMemory() / 256);
+    static final int PAGE_BYTES = (int) Math.min(3 << 20, Runtime.getRuntime().maxMemory() / 256);
 
     /** Includes the objects of the headers. */
     private static final long HEAP_PER_PAGE_BYTE = 3;
@@ -90,10 +90,12 @@ final class DeadLetterScanRequests {
         return memory.withReservation(SCAN_BYTES, scan);
     }
 
-    /** Runs a scan that already has its memory, once that for pages of {@link #PAGE_BYTES} is reserved too. */
+    /** Runs a scan that already has its memory, once that for two pages of {@link #PAGE_BYTES} is reserved too. */
     <T> Future<T> reservePages(Supplier<Future<T>> scan) {
         return memory.withReservation(
-                Math.max(0, PAGE_BYTES - DeadLetterReader.CHUNK_BYTES) * HEAP_PER_PAGE_BYTE, scan);
+                (2L * Math.max(PAGE_BYTES, DeadLetterReader.CHUNK_BYTES) - DeadLetterReader.CHUNK_BYTES)
+                        * HEAP_PER_PAGE_BYTE,
+                scan);
     }
 
     /** Cancels the scan of a request whose client has disconnected. */

@@ -117,9 +117,9 @@ record QueueRedrives(
         TopicRegistration dlq = dlqOf(jobs);
         RedriveDestination to = new RedriveDestination(
                 jobs.mayCopy() ? RedriveDestination.Kind.AUTO : RedriveDestination.Kind.IN_PLACE, "");
-        return scans.reservePages(() -> tasks.onOwner(() -> scan(jobs, caller)
-                        .inPagesOf(DeadLetterScanRequests.PAGE_BYTES)
-                        .run(page -> redrivePage(dlq, page, to, tally, caller))))
+        ReadAhead pages = new ReadAhead(page -> redrivePage(dlq, page, to, tally, caller), caller::isExpired);
+        return scans.reservePages(() -> tasks.onOwner(
+                        () -> pages.run(scan(jobs, caller).inPagesOf(DeadLetterScanRequests.PAGE_BYTES)::run)))
                 .map(tally::end);
     }
 
@@ -134,7 +134,9 @@ record QueueRedrives(
                     List<DeadLetterRecord> open = page.deadLetters().stream()
                             .filter(job -> marks.isOpen(job.offset()))
                             .toList();
-                    open.forEach(job -> tally.unknown.remove(new DlqOffset(job.partition(), job.offset())));
+                    if (!tally.unknown.isEmpty()) {
+                        open.forEach(job -> tally.unknown.remove(new DlqOffset(job.partition(), job.offset())));
+                    }
                     return tasks.route(open, to);
                 })
                 .compose(routes -> routes.failures().hasRetriable()
