@@ -14,15 +14,16 @@ public final class RepeatedHeaders {
 
     private final byte[] @Nullable [] encoded = new byte[POSITIONS][];
     private final RecordHeader[] decoded = new RecordHeader[POSITIONS];
+    private final byte[] candidate = new byte[MAX_BYTES];
 
     /** Returns the encoded size of the header at a position if the range starts with it, and otherwise 0. */
     int match(int position, ByteBuffer bytes, int from, int to) {
-        byte[] known = position < POSITIONS && bytes.hasArray() ? encoded[position] : null;
+        byte[] known = position < POSITIONS ? encoded[position] : null;
         if (known == null || known.length > to - from) {
             return 0;
         }
-        int start = bytes.arrayOffset() + from;
-        return Arrays.equals(known, 0, known.length, bytes.array(), start, start + known.length) ? known.length : 0;
+        bytes.get(from, candidate, 0, known.length);
+        return Arrays.equals(known, 0, known.length, candidate, 0, known.length) ? known.length : 0;
     }
 
     /** Returns the header that has matched. */
@@ -32,8 +33,10 @@ public final class RepeatedHeaders {
 
     /** Remembers a header and the range that encodes it, unless it is too long or too far from the end. */
     void put(int position, RecordHeader header, ByteBuffer bytes, int from, int to) {
-        if (position < POSITIONS && to - from <= MAX_BYTES && bytes.hasArray()) {
-            encoded[position] = Arrays.copyOfRange(bytes.array(), bytes.arrayOffset() + from, bytes.arrayOffset() + to);
+        if (position < POSITIONS && to - from <= MAX_BYTES) {
+            byte[] copy = new byte[to - from];
+            bytes.get(from, copy);
+            encoded[position] = copy;
             decoded[position] = header;
         }
     }

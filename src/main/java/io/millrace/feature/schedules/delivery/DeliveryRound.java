@@ -7,8 +7,10 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.feature.schedules.index.Progress;
+import io.millrace.feature.schedules.index.RecordLoader;
 import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.InstructionParser;
 import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.vertx.core.Future;
@@ -47,6 +49,7 @@ final class DeliveryRound {
     private final List<Rejected> rejected = new ArrayList<>();
     private final Map<Long, Repetition> repetitions = new HashMap<>();
     private final List<Progress.Entry> progress = new ArrayList<>();
+    private final InstructionParser parser = new InstructionParser();
     private long repeatingBytes;
     private int delivered;
     private int deadLettered;
@@ -80,7 +83,7 @@ final class DeliveryRound {
     }
 
     private boolean route(ScheduledRecord record, Function<ScheduledRecord, Outcome<TopicPartition>> targets) {
-        Outcome<Instruction.Deliver> instruction = record.instruction();
+        Outcome<Instruction.Deliver> instruction = record.instruction(parser);
         if (instruction instanceof Outcome.Refused<Instruction.Deliver> invalid) {
             rejected.add(new Rejected(record, invalid.error().message()));
             return true;
@@ -153,11 +156,22 @@ final class DeliveryRound {
         return transaction
                 .add(partitions)
                 .compose(added -> Future.join(byTarget.entrySet().stream()
-                        .map(target -> send(transaction, target.getKey(), target.getValue()))
+                        .map(target -> sendInBatches(transaction, target.getKey(), target.getValue()))
                         .toList()))
                 .compose(sent -> rejected.isEmpty() ? Future.succeededFuture() : sendRejected(transaction))
                 .compose(sent -> transaction.appendProgress(new Progress(progress), nowMs))
                 .compose(offset -> transaction.commit().map(next -> new Committed(offset, next)));
+    }
+
+    private Future<Void> sendInBatches(
+            DeliveryTransaction transaction, TopicPartition target, List<ScheduledRecord> records) {
+        int count = 0;
+        for (long bytes = 0; count < records.size() && bytes < RecordLoader.DEFAULT_BYTES; count++) {
+            bytes += records.get(count).sizeBytes();
+        }
+        List<ScheduledRecord> rest = records.subList(count, records.size());
+        return send(transaction, target, records.subList(0, count))
+                .compose(sent -> rest.isEmpty() ? Future.succeededFuture() : sendInBatches(transaction, target, rest));
     }
 
     private Future<Void> send(DeliveryTransaction transaction, TopicPartition target, List<ScheduledRecord> records) {

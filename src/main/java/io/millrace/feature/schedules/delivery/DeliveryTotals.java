@@ -42,6 +42,10 @@ public final class DeliveryTotals {
         return failures.sum();
     }
 
+    boolean isIdle() {
+        return bytesInFlight == 0;
+    }
+
     boolean hasMemory() {
         return bytesInFlight < MAX_BYTES_IN_FLIGHT;
     }

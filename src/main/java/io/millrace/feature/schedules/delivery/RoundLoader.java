@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoundLoader {
     private static final int MAX_ROUND_RECORDS = 2_500;
+
+    /** A round waits for five writes, so it is this much larger if no other round holds memory. */
+    private static final int SOLE_ROUND_FACTOR = 3;
+
     private static final int MAX_AHEAD_RECORDS = 10_000;
     private static final long MAX_AHEAD_BYTES = 4 << 20;
 
@@ -34,8 +38,10 @@ final class RoundLoader {
 
     /** Returns the first records that are due by a time. There must be one. */
     List<ScheduledRecord> next(long dueByMs) throws IOException, CorruptRecordException {
-        RecordLoader loader = ahead == null ? new RecordLoader(log) : ahead;
-        List<ScheduledRecord> records = loader.take(firstDue(dueByMs, MAX_ROUND_RECORDS));
+        int factor = ahead == null && totals.isIdle() ? SOLE_ROUND_FACTOR : 1;
+        long maxBytes = factor * RecordLoader.DEFAULT_BYTES;
+        RecordLoader loader = ahead == null ? new RecordLoader(log, List.of(), maxBytes) : ahead;
+        List<ScheduledRecord> records = loader.take(firstDue(dueByMs, factor * MAX_ROUND_RECORDS), maxBytes);
         if (ahead != null) {
             aheadRecords -= records.size();
             if (aheadRecords <= 0) {

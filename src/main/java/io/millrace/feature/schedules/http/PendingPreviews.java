@@ -3,6 +3,7 @@ package io.millrace.feature.schedules.http;
 import io.millrace.feature.schedules.http.ScheduleJson.PendingRecord;
 import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.InstructionParser;
 import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.filter.CandidateRecord;
@@ -85,7 +86,7 @@ final class PendingPreviews {
     private Optional<PendingRecord> describe(int partition, ScheduledRecord record) {
         CandidateRecord shown = mask.apply(new DecodedRecord(new Stored(partition, record), decoder));
         Optional<Instruction.Deliver> instruction =
-                record.instruction().fold(Optional::of, invalid -> Optional.empty());
+                record.instruction(new InstructionParser()).fold(Optional::of, invalid -> Optional.empty());
         List<String> masked = shown.headers().stream()
                 .filter(header -> mask.hidesFields() && !record.headers().contains(header))
                 .map(RecordHeader::key)

@@ -18,19 +18,21 @@ import java.util.Map;
  */
 public final class RecordLoader {
     private static final long MAX_READ_BYTES = 8 << 20;
-    private static final long MAX_LOADED_BYTES = 1 << 20;
+
+    /** The records of one call, unless it asks for more. They fit into a batch of the default maximum size. */
+    public static final long DEFAULT_BYTES = 1 << 20;
 
     private final ScheduleLog log;
     private final long maxKeptBytes;
     private final Map<Long, DueRecord> expected = new HashMap<>();
-    private final Map<DueRecord, ScheduledRecord> kept = new HashMap<>();
+    private final Map<Long, ScheduledRecord> kept = new HashMap<>();
     private final RepeatedHeaders repeated = new RepeatedHeaders();
     private long keptBytes;
     private boolean reachedReadLimit;
 
-    /** Creates a loader for one call of {@link #take}. */
+    /** Creates a loader for one call of {@link #take(List)}. */
     public RecordLoader(ScheduleLog log) {
-        this(log, List.of(), MAX_LOADED_BYTES);
+        this(log, List.of(), DEFAULT_BYTES);
     }
 
     /** Creates a loader for several calls, which will probably ask for the {@code upcoming} records. */
@@ -42,28 +44,36 @@ public final class RecordLoader {
 
     /** Returns a prefix of the wanted records, in the same order. It has at least the first one. */
     public List<ScheduledRecord> take(List<DueRecord> wanted) throws IOException, CorruptRecordException {
+        return take(wanted, DEFAULT_BYTES);
+    }
+
+    /** Like {@link #take(List)}, with about this much heap. */
+    public List<ScheduledRecord> take(List<DueRecord> wanted, long maxBytes)
+            throws IOException, CorruptRecordException {
         expect(wanted);
         List<ScheduledRecord> taken = new ArrayList<>();
         long readBytes = 0;
         long takenBytes = 0;
         for (DueRecord due : wanted) {
-            reachedReadLimit = readBytes >= MAX_READ_BYTES && !kept.containsKey(due);
-            if (reachedReadLimit || takenBytes >= MAX_LOADED_BYTES) {
+            Long offset = due.offset();
+            boolean needsRead = !kept.containsKey(offset);
+            reachedReadLimit = readBytes >= MAX_READ_BYTES && needsRead;
+            if (reachedReadLimit || takenBytes >= maxBytes) {
                 break;
             }
-            if (!kept.containsKey(due)) {
-                ByteBuffer batch = log.read(due.offset(), 1);
+            if (needsRead) {
+                ByteBuffer batch = log.read(offset, 1);
                 readBytes += batch.remaining();
                 extract(new RecordBatch().wrap(batch, 0), due);
             }
-            ScheduledRecord record = kept.remove(due);
+            ScheduledRecord record = kept.remove(offset);
             if (record == null) {
                 throw new IOException("the pending record at offset " + due.offset() + " is not in the log");
             }
             long sizeBytes = record.sizeBytes();
             keptBytes -= sizeBytes;
             takenBytes += sizeBytes;
-            taken.add(record);
+            taken.add(record.withDue(due));
         }
         return taken;
     }
@@ -75,7 +85,7 @@ public final class RecordLoader {
 
     private void expect(List<DueRecord> records) {
         for (DueRecord due : records) {
-            if (!kept.containsKey(due)) {
+            if (!kept.containsKey(due.offset())) {
                 expected.put(due.offset(), due);
             }
         }
@@ -91,7 +101,7 @@ public final class RecordLoader {
                         : null;
                 if (due != null) {
                     ScheduledRecord copy = ScheduledRecord.copyOf(due, record, compression, repeated);
-                    kept.put(due, copy);
+                    kept.put(due.offset(), copy);
                     keptBytes += copy.sizeBytes();
                 }
             }

@@ -4,6 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.file.Pages;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.InstructionParser;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.compaction.LiveRecords;
 import io.millrace.log.record.ControlRecord;
@@ -12,6 +13,7 @@ import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RepeatedHeaders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -254,15 +256,17 @@ public final class ScheduleIndex implements LiveRecords {
     /** Applies the records from an offset on, because the log can start inside a batch. */
     private void apply(RecordBatch batch, long fromOffset) throws IOException, CorruptRecordException {
         long openOffset = openTransactions.firstClientOffsetExcept(batch.producerId());
+        RepeatedHeaders repeated = new RepeatedHeaders();
+        InstructionParser parser = new InstructionParser();
         try (RecordReader record = RecordReader.open(batch)) {
             while (record.next()) {
                 if (record.offset() >= fromOffset) {
-                    List<RecordHeader> headers = record.headers();
+                    List<RecordHeader> headers = record.copyHeaders(repeated);
                     Optional<Progress> progress = Progress.read(record, headers);
                     if (progress.isPresent()) {
                         apply(progress.get(), record.timestampMs(), openOffset);
                     } else {
-                        apply(record, headers, openOffset);
+                        apply(record, headers, parser, openOffset);
                     }
                 }
             }
@@ -283,8 +287,9 @@ public final class ScheduleIndex implements LiveRecords {
     }
 
     /** Records from {@code openOffset} on may belong to another transaction that is still open. */
-    private void apply(RecordReader record, List<RecordHeader> headers, long openOffset) throws IOException {
-        Outcome<Instruction> parsed = ScheduleHeaders.parse(headers, record.value() != null, record.timestampMs());
+    private void apply(RecordReader record, List<RecordHeader> headers, InstructionParser parser, long openOffset)
+            throws IOException {
+        Outcome<Instruction> parsed = parser.parse(headers, record.value() != null, record.timestampMs());
         long offset = record.offset();
         Optional<String> id = Optional.empty();
         if (!(parsed instanceof Outcome.Done<Instruction> done)) {

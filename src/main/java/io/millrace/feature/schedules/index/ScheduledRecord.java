@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.index;
 
 import io.millrace.common.Outcome;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.InstructionParser;
 import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.record.Compression;
@@ -40,9 +41,16 @@ public record ScheduledRecord(
                 compression);
     }
 
+    /** The due time may have changed since the record was read. */
+    ScheduledRecord withDue(DueRecord present) {
+        return present.dueMs() == due.dueMs()
+                ? this
+                : new ScheduledRecord(present, appendTimeMs, key, value, headers, compression);
+    }
+
     /** Returns what the record requests. It was valid when it was produced, but this JVM may not know its time zone. */
-    public Outcome<Instruction.Deliver> instruction() {
-        return ScheduleHeaders.parse(headers, value != null, appendTimeMs).map(Instruction.Deliver.class::cast);
+    public Outcome<Instruction.Deliver> instruction(InstructionParser parser) {
+        return parser.parse(headers, value != null, appendTimeMs).map(Instruction.Deliver.class::cast);
     }
 
     /**

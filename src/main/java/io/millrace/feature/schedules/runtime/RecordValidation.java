@@ -9,12 +9,14 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.InstructionParser;
 import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RepeatedHeaders;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
@@ -107,12 +109,14 @@ public final class RecordValidation implements ScheduleValidator {
     private static List<OperationError.RecordError> errors(RecordBatch batch, Rules rules)
             throws CorruptRecordException {
         List<OperationError.RecordError> errors = new ArrayList<>();
+        RepeatedHeaders repeated = new RepeatedHeaders();
+        InstructionParser parser = new InstructionParser();
         try (RecordReader record = RecordReader.open(batch)) {
             for (int index = 0; errors.size() < MAX_ERRORS && record.next(); index++) {
                 if (record.offset() != batch.baseOffset() + index) {
                     throw new CorruptRecordException("record " + index + " does not have offset delta " + index);
                 }
-                Optional<String> error = error(record, rules);
+                Optional<String> error = error(record, record.copyHeaders(repeated), parser, rules);
                 if (error.isPresent()) {
                     errors.add(new OperationError.RecordError(
                             index,
@@ -124,9 +128,9 @@ public final class RecordValidation implements ScheduleValidator {
         return errors;
     }
 
-    private static Optional<String> error(RecordReader record, Rules rules) throws CorruptRecordException {
-        List<RecordHeader> headers = record.headers();
-        Outcome<Instruction> parsed = ScheduleHeaders.parse(headers, record.value() != null, rules.nowMs());
+    private static Optional<String> error(
+            RecordReader record, List<RecordHeader> headers, InstructionParser parser, Rules rules) {
+        Outcome<Instruction> parsed = parser.parse(headers, record.value() != null, rules.nowMs());
         if (parsed instanceof Outcome.Refused<Instruction> invalid) {
             return Optional.of(invalid.error().message());
         }

@@ -7,6 +7,7 @@ import io.millrace.common.file.HeapPages;
 import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.testkit.ManualClock;
@@ -16,11 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A backlog in large batches, whose due times are unrelated to the order in which it was produced. */
-class ScatteredDeliveryTest {
+/** A backlog in large batches, whose due times may be unrelated to the order in which it was produced. */
+class BacklogDeliveryTest {
     private static final int BATCHES = 30;
     private static final int BATCH_RECORDS = 500;
     private static final int RECORDS = BATCHES * BATCH_RECORDS;
@@ -39,14 +41,13 @@ class ScatteredDeliveryTest {
             () -> {});
     private final List<DueRecord> dueOrder = new ArrayList<>();
 
-    @BeforeEach
-    void produceBacklog() throws Exception {
+    private void produceBacklog(int spreadMs) throws Exception {
         cluster.heal();
         Random random = new Random(2);
         for (int batches = 0; batches < BATCHES; batches++) {
             RecordBatchBuilder batch = RecordBatchBuilder.uncompressed().logAppendTime(clock.nowMs());
             for (int records = 0; records < BATCH_RECORDS; records++) {
-                ByteBuffer delay = StandardCharsets.UTF_8.encode(Integer.toString(1 + random.nextInt(SPREAD_MS)));
+                ByteBuffer delay = StandardCharsets.UTF_8.encode(Integer.toString(1 + random.nextInt(spreadMs)));
                 batch.append(
                         clock.nowMs(),
                         null,
@@ -64,6 +65,7 @@ class ScatteredDeliveryTest {
 
     @Test
     void readsABatchForManyRecordsAndKeepsTheOrder() throws Exception {
+        produceBacklog(SPREAD_MS);
         runUntil(() -> false);
 
         assertThat(dueOrder).hasSize(RECORDS);
@@ -74,6 +76,7 @@ class ScatteredDeliveryTest {
 
     @Test
     void doesNotDeliverRecordsThatAreCanceledAfterTheyWereRead() throws Exception {
+        produceBacklog(SPREAD_MS);
         runUntil(() -> totals.delivered() > 500);
         List<DueRecord> canceled = dueOrder.subList(2_500, 2_600);
         canceled.forEach(due -> dispatcher.cancel(new Instruction.CancelOffset(due.offset())));
@@ -87,12 +90,33 @@ class ScatteredDeliveryTest {
 
     @Test
     void letsAnotherPartitionReadAheadAfterLosingTheLeadership() throws Exception {
+        produceBacklog(SPREAD_MS);
         runUntil(() -> totals.delivered() > 500);
         assertThat(totals.mayReadAhead()).isFalse();
 
         dispatcher.close();
 
         assertThat(totals.mayReadAhead()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 1"})
+    void writesSeveralBatchesInOneRoundUnlessAnotherRoundHoldsMemory(long otherBytes, int batchesPerRound)
+            throws Exception {
+        produceBacklog(1);
+        totals.addBytesInFlight(otherBytes);
+
+        runUntil(() -> false);
+
+        assertDeliveredInOrder();
+        ByteBuffer delivered = cluster.log(SimulatedCluster.TARGETS.get(0)).read(0, 8 << 20);
+        List<Integer> firstRoundBytes = new ArrayList<>();
+        try (LogCursor cursor = LogCursor.over(delivered, 0)) {
+            while (cursor.nextBatch() && !cursor.batch().isControl()) {
+                firstRoundBytes.add(cursor.batch().sizeBytes());
+            }
+        }
+        assertThat(firstRoundBytes).hasSize(batchesPerRound).allMatch(bytes -> bytes < 1 << 20);
     }
 
     private void assertDeliveredInOrder() throws Exception {
