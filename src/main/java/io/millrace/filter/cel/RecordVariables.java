@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +37,6 @@ final class RecordVariables implements CelVariableResolver {
 
     private @Nullable Map<String, Object> others;
     private JsonTokens.@Nullable Value valueTokens;
-    private boolean isValueParsed;
-    private Optional<Object> parsedValue = Optional.empty();
 
     RecordVariables(CandidateRecord record, UsedFields fields, FieldSelection selection) {
         this.selection = selection;
@@ -105,11 +102,12 @@ final class RecordVariables implements CelVariableResolver {
 
     private @Nullable Object compute(String name) {
         return switch (name) {
-            case "key" -> value(record.key(), () -> parse(name, record.key(), record.keyHistory()));
+            case "key" -> value(name, record.key(), record.keyHistory());
             case "value" ->
                 valueTokens == null
-                        ? value(record.value(), this::valueAsJson)
-                        : valueAsJson().orElseThrow();
+                        ? value(name, record.value(), record.valueHistory())
+                        : json.read(valueTokens.tokens()::parser, selected(name), valueTokens.history())
+                                .orElseThrow();
             case UntypedOperands.READINGS + "key" -> readings(find("key").orElseThrow(), record.key());
             case UntypedOperands.READINGS + "value" -> readings(find("value").orElseThrow(), record.value());
             case UntypedOperands.READINGS + "headers" -> headerReadings();
@@ -122,23 +120,6 @@ final class RecordVariables implements CelVariableResolver {
             case "size" -> (long) sizeBytes();
             default -> null;
         };
-    }
-
-    /** Returns the value if it parses as JSON. The variable also requires printable UTF-8, which takes another pass. */
-    Optional<Object> valueAsJson() {
-        if (!isValueParsed) {
-            parsedValue = valueTokens == null
-                    ? parse("value", record.value(), record.valueHistory())
-                    : json.read(valueTokens.tokens()::parser, selected("value"), valueTokens.history());
-            isValueParsed = true;
-        }
-        return parsedValue;
-    }
-
-    private Optional<Object> parse(String variable, @Nullable ByteBuffer payload, FieldHistory history) {
-        return payload == null
-                ? Optional.empty()
-                : json.read(() -> Payloads.jsonParser(payload), selected(variable), history);
     }
 
     private FieldSelection selected(String variable) {
@@ -180,13 +161,15 @@ final class RecordVariables implements CelVariableResolver {
      * Converts a payload by its format: JSON to maps and lists, text to a string, integers to numbers, and anything
      * else to bytes.
      */
-    private static Object value(@Nullable ByteBuffer payload, Supplier<Optional<Object>> asJson) {
+    private Object value(String variable, @Nullable ByteBuffer payload, FieldHistory history) {
         if (payload == null) {
             return NullValue.NULL_VALUE;
         }
         return switch (PayloadFormat.presumed(payload)) {
             case NULL -> NullValue.NULL_VALUE;
-            case JSON, TEXT -> asJson.get().orElseGet(() -> text(payload));
+            case JSON, TEXT ->
+                json.read(() -> Payloads.jsonParser(payload), selected(variable), history)
+                        .orElseGet(() -> text(payload));
             case INT32 -> (long) payload.getInt(payload.position());
             case INT64 -> payload.getLong(payload.position());
             case BINARY -> CelByteString.of(Payloads.bytes(payload));

@@ -1,5 +1,9 @@
 package io.millrace.feature.search.query;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import java.util.ArrayDeque;
 import java.util.function.LongPredicate;
 
@@ -30,7 +34,9 @@ final class BackwardScan extends PartitionScan {
     /** The bytes of matches per offset in the last window. */
     private double matchDensity;
 
-    private long examinedFrom = Long.MAX_VALUE;
+    /** Includes the start of discarded windows. */
+    private final RangeSet<Long> examined = TreeRangeSet.create();
+
     private boolean halved;
     private long windowMatchBytes;
     private long scannedBytes;
@@ -80,8 +86,9 @@ final class BackwardScan extends PartitionScan {
 
     @Override
     LongPredicate newOffsets() {
-        long end = examinedFrom;
-        return offset -> offset < end;
+        RangeSet<Long> known = ImmutableRangeSet.copyOf(examined);
+        long firstKnown = known.isEmpty() ? Long.MAX_VALUE : known.span().lowerEndpoint();
+        return offset -> offset < firstKnown || !known.contains(offset);
     }
 
     @Override
@@ -110,6 +117,7 @@ final class BackwardScan extends PartitionScan {
         }
         scannedBytes += step.bytes();
         oldestMs = Math.min(oldestMs, step.oldestMs());
+        examined.add(Range.closedOpen(next, Math.max(next, step.nextOffset())));
         next = Math.max(next, step.nextOffset());
         if (windowMatchBytes > MAX_WINDOW_BYTES && upper - windowFrom > 1) {
             halve();
@@ -126,6 +134,7 @@ final class BackwardScan extends PartitionScan {
 
     private void closeWindow() {
         long offsets = upper - windowFrom;
+        examined.add(Range.closedOpen(Math.min(windowFrom, upper), upper));
         while (!windowMatches.isEmpty()) {
             matches.add(windowMatches.removeLast());
         }
@@ -133,7 +142,6 @@ final class BackwardScan extends PartitionScan {
             advanceFrontier(oldestMs);
         }
         upper = Math.max(windowFrom, droppedEnd);
-        examinedFrom = Math.min(examinedFrom, windowFrom);
         matchDensity = (double) windowMatchBytes / Math.max(1, offsets);
         long fitting = scannedBytes == 0 ? MAX_WINDOW_OFFSETS : Math.max(1, offsets * TARGET_BYTES / scannedBytes);
         long most = halved ? windowOffsets : windowOffsets * MAX_GROWTH;

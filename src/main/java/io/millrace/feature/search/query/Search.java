@@ -355,8 +355,8 @@ final class Search {
 
     /**
      * Returns whether scans continue while their matches wait for other partitions. Otherwise a topic that was written to one partition
-     * at a time, as by a producer without keys, would keep only one lane busy. A backward scan that loses such matches would count
-     * the records of its open window twice.
+     * at a time, as by a producer without keys, would keep only one lane busy. A backward scan that loses such matches would have
+     * to read its open window again.
      */
     private boolean looksAhead() {
         return request.order() == SearchOrder.OLDEST

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -72,12 +73,14 @@ class SearchOrderTest {
     private static List<Match> run(List<Log> logs, List<PartitionScan> walks, SearchOrder order, Random random) {
         MatchMerge merge = new MatchMerge(walks, order);
         List<Match> answered = new ArrayList<>();
+        List<String> counted = new ArrayList<>();
         while (true) {
             for (Optional<Match> next = merge.next(); next.isPresent(); next = merge.next()) {
                 answered.add(next.get());
             }
             List<PartitionScan> wanted = merge.toRead(2, order == SearchOrder.OLDEST && random.nextBoolean());
             if (wanted.isEmpty()) {
+                assertThat(counted).hasSameSizeAs(answered).doesNotHaveDuplicates();
                 return answered;
             }
             for (PartitionScan walk : wanted) {
@@ -85,6 +88,10 @@ class SearchOrderTest {
                 walk.onFirstBatch(log.baseOf(walk.next()));
                 ScanStep step =
                         log.step(walk.next(), Math.min(walk.readEndOffset(), log.end()), 1 + random.nextInt(40));
+                LongPredicate isNew = walk.newOffsets();
+                step.matches().stream()
+                        .filter(record -> isNew.test(record.offset()))
+                        .forEach(record -> counted.add(record.partition() + ":" + record.offset()));
                 merge.update(walk, () -> walk.accept(step));
                 merge.makeRoom();
                 List<Match> held =
