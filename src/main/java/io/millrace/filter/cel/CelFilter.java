@@ -71,7 +71,7 @@ final class CelFilter implements RecordFilter {
 
     private boolean violatesRequiredValue(RecordVariables variables) {
         for (int index = 0; index < required.size(); index++) {
-            if (required.get(index).isViolatedBy(variables.valueAsJson().orElse(null))) {
+            if (required.get(index).isViolatedBy(variables.find("value").orElse(null))) {
                 return true;
             }
         }

@@ -9,7 +9,6 @@ import io.millrace.filter.DeclaredType.Field;
 import io.millrace.filter.FieldHistory;
 import io.millrace.filter.FilterCompilation;
 import io.millrace.filter.FilterCompilation.Compiled;
-import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
 import io.millrace.filter.RandomPayloads;
 import io.millrace.filter.RecordFilter;
@@ -101,7 +100,7 @@ class FieldSelectionPropertyTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void rejectsByARequiredValueOnlyWhatTheWholeExpressionDoesNotAccept(int seed) {
+    void givesTheSameVerdictsByARequiredValueAsByEvaluation(int seed) {
         RandomPayloads random = new RandomPayloads(Seeds.random("required value", seed));
         List<FieldHistory> histories = List.of(FieldHistory.NONE, evolved());
         List<String> required = List.of(
@@ -119,12 +118,9 @@ class FieldSelectionPropertyTest {
 
                 Verdict verdict = quick.test(record);
 
-                // The parser tolerates some malformed UTF-8, which need not be reported in a record that cannot match.
-                boolean isLenient =
-                        verdict == Verdict.REJECTED && PayloadFormat.of(record.value()) == PayloadFormat.BINARY;
                 assertThat(evaluated.test(record))
                         .as(() -> expression + " on " + text(record.key()) + " and " + text(record.value()))
-                        .isIn(verdict, isLenient ? Verdict.FAILED : verdict);
+                        .isEqualTo(verdict);
                 verdicts.add(verdict);
             }
             assertThat(quick.unseenFields()).isEqualTo(evaluated.unseenFields());
