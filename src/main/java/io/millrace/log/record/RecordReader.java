@@ -421,6 +421,11 @@ public final class RecordReader implements AutoCloseable {
         return name;
     }
 
+    /** Returns the encoded size of the headers. */
+    public int headerBytes() {
+        return recordEnd - headersAt;
+    }
+
     /** Returns the number of headers without decoding them. */
     public int headerCount() throws CorruptRecordException {
         at = headersAt;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.log.record.RecordReader;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
@@ -14,6 +15,7 @@ import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -313,6 +315,9 @@ class SchedulesTest {
                     .hasMessageContainingAll("'" + name + "' is not recognized", "deliver-after");
         }
         assertThat(rejection("strict", null)).hasMessageContaining("needs a key");
+        String[] tooMany = Collections.nCopies((int) RecordReader.MAX_DECODED_HEADERS + 1, "=")
+                .toArray(String[]::new);
+        assertThat(rejection("strict", "k", tooMany)).hasMessageContaining("headers, and this broker's heap allows");
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
-import io.millrace.log.record.RepeatedHeaders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -256,12 +255,11 @@ public final class ScheduleIndex implements LiveRecords {
     /** Applies the records from an offset on, because the log can start inside a batch. */
     private void apply(RecordBatch batch, long fromOffset) throws IOException, CorruptRecordException {
         long openOffset = openTransactions.firstClientOffsetExcept(batch.producerId());
-        RepeatedHeaders repeated = new RepeatedHeaders();
         InstructionParser parser = new InstructionParser();
         try (RecordReader record = RecordReader.open(batch)) {
             while (record.next()) {
                 if (record.offset() >= fromOffset) {
-                    List<RecordHeader> headers = record.copyHeaders(repeated);
+                    List<RecordHeader> headers = parser.headersOf(record);
                     Optional<Progress> progress = Progress.read(record, headers);
                     if (progress.isPresent()) {
                         apply(progress.get(), record.timestampMs(), openOffset);
@@ -289,7 +287,7 @@ public final class ScheduleIndex implements LiveRecords {
     /** Records from {@code openOffset} on may belong to another transaction that is still open. */
     private void apply(RecordReader record, List<RecordHeader> headers, InstructionParser parser, long openOffset)
             throws IOException {
-        Outcome<Instruction> parsed = parser.parse(headers, record.value() != null, record.timestampMs());
+        Outcome<Instruction> parsed = parser.parse(record, headers, record.timestampMs());
         long offset = record.offset();
         Optional<String> id = Optional.empty();
         if (!(parsed instanceof Outcome.Done<Instruction> done)) {

@@ -16,7 +16,6 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
-import io.millrace.log.record.RepeatedHeaders;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
@@ -109,14 +108,13 @@ public final class RecordValidation implements ScheduleValidator {
     private static List<OperationError.RecordError> errors(RecordBatch batch, Rules rules)
             throws CorruptRecordException {
         List<OperationError.RecordError> errors = new ArrayList<>();
-        RepeatedHeaders repeated = new RepeatedHeaders();
         InstructionParser parser = new InstructionParser();
         try (RecordReader record = RecordReader.open(batch)) {
             for (int index = 0; errors.size() < MAX_ERRORS && record.next(); index++) {
                 if (record.offset() != batch.baseOffset() + index) {
                     throw new CorruptRecordException("record " + index + " does not have offset delta " + index);
                 }
-                Optional<String> error = error(record, record.copyHeaders(repeated), parser, rules);
+                Optional<String> error = error(record, parser, rules);
                 if (error.isPresent()) {
                     errors.add(new OperationError.RecordError(
                             index,
@@ -128,9 +126,14 @@ public final class RecordValidation implements ScheduleValidator {
         return errors;
     }
 
-    private static Optional<String> error(
-            RecordReader record, List<RecordHeader> headers, InstructionParser parser, Rules rules) {
-        Outcome<Instruction> parsed = parser.parse(headers, record.value() != null, rules.nowMs());
+    private static Optional<String> error(RecordReader record, InstructionParser parser, Rules rules)
+            throws CorruptRecordException {
+        if (record.headerCount() > RecordReader.MAX_DECODED_HEADERS) {
+            return Optional.of("It has " + record.headerCount() + " headers, and this broker's heap allows "
+                    + RecordReader.MAX_DECODED_HEADERS + ". Move them into the value.");
+        }
+        List<RecordHeader> headers = parser.headersOf(record);
+        Outcome<Instruction> parsed = parser.parse(record, headers, rules.nowMs());
         if (parsed instanceof Outcome.Refused<Instruction> invalid) {
             return Optional.of(invalid.error().message());
         }
