@@ -229,8 +229,12 @@ final class DeadLetterResource {
         long[] redriven = {0};
         boolean[] retriable = {false};
         return newScan(topic, selection, filter, ScanCaller.withoutDeadline())
-                .run(found -> tasks.route(found.deadLetters(), to)
-                        .compose(routes -> tasks.redriveAndResolve(topic, found, routes, to))
+                .run(found -> tasks.withOpen(
+                                topic,
+                                found.partition(),
+                                found.deadLetters(),
+                                open -> tasks.route(open, to)
+                                        .compose(routes -> tasks.redriveAndResolve(topic, found, routes, to)))
                         .map(tally -> {
                             redriven[0] += tally.redriven().size();
                             failures.addAll(tally.failures().messages());
@@ -314,10 +318,9 @@ final class DeadLetterResource {
         long[] count = {0};
         return vertx.executeBlocking(selection::compiled)
                 .compose(filter -> newScan(topic, selection, filter, caller).run(found -> {
-                    count[0] += found.deadLetters().size();
-                    return dryRun
-                            ? Future.succeededFuture(true)
-                            : tasks.discard(topic, found).map(true);
+                    Future<Integer> discarded =
+                            dryRun ? Future.succeededFuture(found.deadLetters().size()) : tasks.discard(topic, found);
+                    return discarded.map(records -> count[0] += records).map(true);
                 }))
                 .map(complete -> new DiscardResult(dryRun, count[0], complete || count[0] >= selection.max()));
     }

@@ -16,8 +16,15 @@ import java.util.function.Supplier;
  * closes. Thread-safe because the map is.
  */
 final class DeadLetterScanRequests {
+    /** The size of the records that a redrive holds. */
+    private static final int REDRIVE_BYTES =
+            (int) Math.min(6 << 20, Runtime.getRuntime().maxMemory() / 256);
+
+    /** Whether they are two pages, of which one is read while the other is written. */
+    static final boolean READS_AHEAD = REDRIVE_BYTES >= 2 * DeadLetterReader.CHUNK_BYTES;
+
     /** The size of the pages of a redrive, which writes three states for each. */
-    static final int PAGE_BYTES = (int) Math.min(3 << 20, Runtime.getRuntime().maxMemory() / 256);
+    static final int PAGE_BYTES = READS_AHEAD ? REDRIVE_BYTES / 2 : REDRIVE_BYTES;
 
     /** Includes the objects of the headers. */
     private static final long HEAP_PER_PAGE_BYTE = 3;
@@ -90,12 +97,10 @@ final class DeadLetterScanRequests {
         return memory.withReservation(SCAN_BYTES, scan);
     }
 
-    /** Runs a scan that already has its memory, once that for two pages of {@link #PAGE_BYTES} is reserved too. */
+    /** Runs a scan that already has its memory, once that for the pages of a redrive is reserved too. */
     <T> Future<T> reservePages(Supplier<Future<T>> scan) {
         return memory.withReservation(
-                (2L * Math.max(PAGE_BYTES, DeadLetterReader.CHUNK_BYTES) - DeadLetterReader.CHUNK_BYTES)
-                        * HEAP_PER_PAGE_BYTE,
-                scan);
+                Math.max(0, REDRIVE_BYTES - DeadLetterReader.CHUNK_BYTES) * HEAP_PER_PAGE_BYTE, scan);
     }
 
     /** Cancels the scan of a request whose client has disconnected. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Redrives the failed jobs of a queue, for a caller that has checked the permissions. It runs on the broker that resolves DLQ records,
@@ -117,33 +118,37 @@ record QueueRedrives(
         TopicRegistration dlq = dlqOf(jobs);
         RedriveDestination to = new RedriveDestination(
                 jobs.mayCopy() ? RedriveDestination.Kind.AUTO : RedriveDestination.Kind.IN_PLACE, "");
-        ReadAhead pages = new ReadAhead(page -> redrivePage(dlq, page, to, tally, caller), caller::isExpired);
-        return scans.reservePages(() -> tasks.onOwner(
-                        () -> pages.run(scan(jobs, caller).inPagesOf(DeadLetterScanRequests.PAGE_BYTES)::run)))
+        Function<DeadLetterScan.Page, Future<Boolean>> write = page -> redrivePage(dlq, page, to, tally, caller);
+        return scans.reservePages(() -> tasks.onOwner(() -> {
+                    DeadLetterScan scan = scan(jobs, caller).inPagesOf(DeadLetterScanRequests.PAGE_BYTES);
+                    return DeadLetterScanRequests.READS_AHEAD
+                            ? new ReadAhead(write::apply, caller::isExpired).run(scan::run)
+                            : scan.run(write);
+                }))
                 .map(tally::end);
     }
 
     /**
-     * Reloads the marks, because another request may have resolved records since the scan began. Only the routing is retried, which
-     * changes nothing. A write without a response may have succeeded, and a worker may have done its jobs since.
+     * Only the routing is retried, which changes nothing. A write without a response may have succeeded, and a worker may have done
+     * its jobs since.
      */
     private Future<Boolean> redrivePage(
             TopicRegistration dlq, DeadLetterScan.Page page, RedriveDestination to, Tally tally, ScanCaller caller) {
-        return ledger.load(dlq, page.partition())
-                .compose(marks -> {
-                    List<DeadLetterRecord> open = page.deadLetters().stream()
-                            .filter(job -> marks.isOpen(job.offset()))
-                            .toList();
+        return tasks.withOpen(dlq, page.partition(), page.deadLetters(), open -> {
                     if (!tally.unknown.isEmpty()) {
                         open.forEach(job -> tally.unknown.remove(new DlqOffset(job.partition(), job.offset())));
                     }
-                    return tasks.route(open, to);
+                    return tasks.route(open, to)
+                            .compose(routes -> routes.failures().hasRetriable()
+                                            && tally.pauses++ < MAX_PAUSES
+                                            && !caller.isExpired()
+                                    ? Future.succeededFuture(false)
+                                    : tasks.redriveAndResolve(dlq, page, routes, to)
+                                            .map(tally::add));
                 })
-                .compose(routes -> routes.failures().hasRetriable()
-                                && tally.pauses++ < MAX_PAUSES
-                                && !caller.isExpired()
-                        ? broker.vertx().timer(PAUSE_MS).compose(due -> redrivePage(dlq, page, to, tally, caller))
-                        : tasks.redriveAndResolve(dlq, page, routes, to).map(tally::add))
+                .compose(isDone -> isDone
+                        ? Future.succeededFuture(true)
+                        : broker.vertx().timer(PAUSE_MS).compose(due -> redrivePage(dlq, page, to, tally, caller)))
                 .recover(failure -> is(ProblemCode.ILLEGAL_STATE, failure)
                         ? Future.succeededFuture(tally.add(
                                 0,

@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -57,6 +59,8 @@ final class RedriveTasks {
     private final FailedRecount recount;
     private final PendingRedrives pending;
     private final Map<TopicId, Run> running = new HashMap<>();
+    /** The last work that resolves records of each DLQ partition, until it ends. */
+    private final Map<PartitionId, Future<?>> resolving = new HashMap<>();
     /** Count the writes of final states. Until such a write completes, the store still has the task as running. */
     private long endsStarted;
 
@@ -232,17 +236,43 @@ final class RedriveTasks {
         List<DeadLetterRecord> chunk = page.deadLetters().subList(from, to);
         long pauseMs = Math.max(1, chunk.size() * 1_000L / rate);
         Future<Void> paced = vertx.timer(pauseMs, TimeUnit.MILLISECONDS).mapEmpty();
-        return route(chunk, run.task.to())
-                .compose(routes -> redriveAndResolve(run.topic, page, routes, run.task.to()))
-                .compose(result -> {
-                    int redriven = result.redriven().size();
-                    String error =
-                            result.failures().messages().stream().findFirst().orElse("");
-                    run.task = run.task.progress(redriven, chunk.size() - redriven, error);
-                    return isActive(run) ? taskStore.write(run.topic, run.task) : Future.succeededFuture();
-                })
+        return withOpen(
+                        run.topic,
+                        page.partition(),
+                        chunk,
+                        open -> route(open, run.task.to())
+                                .compose(routes -> redriveAndResolve(run.topic, page, routes, run.task.to()))
+                                .map(result -> {
+                                    int redriven = result.redriven().size();
+                                    String error = result.failures().messages().stream()
+                                            .findFirst()
+                                            .orElse("");
+                                    run.task = run.task.progress(redriven, open.size() - redriven, error);
+                                    return run.task;
+                                }))
+                .compose(task -> isActive(run) ? taskStore.write(run.topic, task) : Future.succeededFuture())
                 .compose(stored -> paced)
                 .map(to);
+    }
+
+    /**
+     * Runs work that resolves records, with those that are still open. It waits for earlier work on the partition, because two
+     * requests would otherwise both redrive a record.
+     */
+    <T> Future<T> withOpen(
+            TopicRegistration topic,
+            int partition,
+            List<DeadLetterRecord> letters,
+            Function<List<DeadLetterRecord>, Future<T>> work) {
+        PartitionId id = new PartitionId(topic.id(), partition);
+        Future<T> result = resolving
+                .getOrDefault(id, Future.succeededFuture())
+                .transform(earlier -> ledger.load(topic, partition))
+                .compose(marks -> work.apply(letters.stream()
+                        .filter(letter -> marks.isOpen(letter.offset()))
+                        .toList()));
+        resolving.put(id, result);
+        return result.andThen(done -> resolving.remove(id, result));
     }
 
     /** See {@link Redrive#route}. */
@@ -251,7 +281,7 @@ final class RedriveTasks {
     }
 
     /**
-     * Redrives records of one partition, and only then marks the successful ones as resolved. Those for a group are also marked
+     * Redrives records of one partition within {@link #withOpen}, and only then marks the successful ones as resolved. Those for a group are also marked
      * beforehand, so that its leader finds their content as soon as it can lose the original.
      */
     Future<Redrive.Result> redriveAndResolve(
@@ -280,14 +310,24 @@ final class RedriveTasks {
                         : dismiss(topic, found, result.copied(), before, Mark.RELEASED));
     }
 
-    /** Marks the records of a page as resolved. */
-    Future<?> discard(TopicRegistration topic, DeadLetterScan.Page found) {
-        List<Long> offsets = found.withGaps(offsetsOf(found.deadLetters()));
-        return awaitLeaders(found.deadLetters(), LEADER_ATTEMPTS)
-                .compose(available -> recount.excluding(
+    /** Marks the open records of a page as resolved, and returns their number. */
+    Future<Integer> discard(TopicRegistration topic, DeadLetterScan.Page found) {
+        return withOpen(
                         topic,
-                        () -> mark(topic, found, Map.of(Mark.DISCARDED_UNCONFIRMED, offsets))
-                                .compose(before -> dismiss(topic, found, found.deadLetters(), before, Mark.DISCARDED))))
+                        found.partition(),
+                        found.deadLetters(),
+                        open -> awaitLeaders(open, LEADER_ATTEMPTS)
+                                .compose(available -> recount.excluding(
+                                        topic,
+                                        () -> mark(
+                                                        topic,
+                                                        found,
+                                                        Map.of(
+                                                                Mark.DISCARDED_UNCONFIRMED,
+                                                                found.withGaps(offsetsOf(open))))
+                                                .compose(
+                                                        before -> dismiss(topic, found, open, before, Mark.DISCARDED))))
+                                .map(open.size()))
                 .andThen(done -> pending.watch(topic));
     }
 
