@@ -16,13 +16,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -124,6 +130,58 @@ class FailedJobsTest {
                         .getJsonObject("overrides")
                         .getMap())
                 .containsEntry("retention.hold.max.bytes", "9223372036854775807");
+    }
+
+    @Test
+    void writesScatteredFailuresInOneRequest() {
+        String queue = create("interleaved", "scatterers", 400);
+        List<JsonObject> held = records(http.post(queue + "receive?max_records=400", ""));
+
+        for (int remainder = 0; remainder < 2; remainder++) {
+            List<String> receipts = new ArrayList<>();
+            for (int index = remainder; index < held.size(); index += 4) {
+                receipts.add(held.get(index).getString("receipt"));
+            }
+            String body = JsonObject.of("receipts", receipts, "reason", "error " + remainder)
+                    .encode();
+            assertThat(http.post(queue + "reject", body).status()).isEqualTo(200);
+        }
+
+        assertThat(awaitFailed(queue, 200))
+                .extracting(job -> job.getLong("offset"), job -> job.getString("error"))
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 400)
+                        .filter(offset -> offset % 4 < 2)
+                        .mapToObj(offset -> tuple((long) offset, "error " + offset % 4))
+                        .toList());
+        assertThat(http.get("/metrics").body())
+                .contains("deadletterqueuetotalproducerequests_total{group=\"scatterers\"} 2.0");
+    }
+
+    @Test
+    void simultaneousRedrivesCopyEachJobOnce() throws Exception {
+        String queue = create("twice", "twins", 500);
+        fail(queue, "reject", 500, new JsonObject());
+        awaitFailed(queue, 500);
+        trim("twice", 500);
+        Callable<Integer> redrive =
+                () -> http.post(queue + "redrive", "{\"all\":true}").json().getInteger("redriven");
+        int redriven = 0;
+
+        try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(3, redrive))) {
+                redriven += each.get();
+            }
+        }
+
+        assertThat(redriven).isEqualTo(500);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+            TopicPartition source = new TopicPartition("twice", 0);
+            assertThat(admin.listOffsets(Map.of(source, OffsetSpec.latest()))
+                            .partitionResult(source)
+                            .get()
+                            .offset())
+                    .isEqualTo(1_000);
+        }
     }
 
     @Test

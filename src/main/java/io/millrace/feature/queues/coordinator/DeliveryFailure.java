@@ -27,7 +27,7 @@ public record DeliveryFailure(boolean rejected, String memberId, String error, b
         return new DeliveryFailure(rejected, memberId, error, true);
     }
 
-    DeliveryFailure withoutError() {
-        return new DeliveryFailure(rejected, memberId, "", missing);
+    DeliveryFailure withError(String other) {
+        return new DeliveryFailure(rejected, memberId, other, missing);
     }
 }

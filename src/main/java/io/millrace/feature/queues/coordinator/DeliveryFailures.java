@@ -1,7 +1,10 @@
 package io.millrace.feature.queues.coordinator;
 
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,28 +16,49 @@ final class DeliveryFailures {
     private static final int MAX_CHARS = 1 << 20;
 
     private final OffsetRuns<DeliveryFailure> runs = new OffsetRuns<>();
-    /** The total length of the errors added since the set was last empty. */
+
+    /** The errors added since they were last counted, and those held then. Failures with equal errors share one string. */
+    private final Map<String, String> errors = new HashMap<>();
+
     private int chars;
+    private boolean hasRemoved;
 
     void put(long first, long last, DeliveryFailure why) {
-        boolean fits = chars + why.error().length() <= MAX_CHARS;
-        DeliveryFailure kept = fits ? why : why.withoutError();
-        runs.put(first, last, kept);
-        chars += kept.error().length();
+        if (hasRemoved && chars + why.error().length() > MAX_CHARS) {
+            recount();
+        }
+        boolean fits = errors.containsKey(why.error()) || chars + why.error().length() <= MAX_CHARS;
+        runs.put(first, last, why.withError(fits ? hold(why.error()) : ""));
+    }
+
+    private String hold(String error) {
+        String held = errors.putIfAbsent(error, error);
+        chars += held == null ? error.length() : 0;
+        return held == null ? error : held;
+    }
+
+    private void recount() {
+        errors.clear();
+        chars = 0;
+        hasRemoved = false;
+        runs.inOrder().forEach(run -> hold(run.value().error()));
     }
 
     void remove(long first, long last) {
         runs.remove(first, last);
-        settle();
+        onRemoved();
     }
 
     void removeBelow(long offset) {
         runs.removeBelow(offset);
-        settle();
+        onRemoved();
     }
 
-    private void settle() {
-        chars = runs.size() == 0 ? 0 : chars;
+    private void onRemoved() {
+        hasRemoved = true;
+        if (!errors.isEmpty() && (runs.size() == 0 || errors.size() > 2 * runs.size())) {
+            recount();
+        }
     }
 
     int size() {
@@ -45,7 +69,9 @@ final class DeliveryFailures {
         return runs.within(first, last);
     }
 
-    Optional<Run<DeliveryFailure>> first() {
-        return runs.first();
+    /** Returns the first whole run that ends at or after an offset. */
+    Optional<Run<DeliveryFailure>> first(long from) {
+        Iterator<Run<DeliveryFailure>> later = runs.from(from).iterator();
+        return later.hasNext() ? Optional.of(later.next()) : Optional.empty();
     }
 }

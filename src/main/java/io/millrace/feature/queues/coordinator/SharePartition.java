@@ -262,6 +262,11 @@ public final class SharePartition {
         return records.firstArchiving();
     }
 
+    /** Returns the next such range after another. */
+    public Optional<ArchivingRun> archivingAfter(ArchivingRun previous) {
+        return records.firstArchiving(previous.last() + 1);
+    }
+
     /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
         records.takeArchiving(first, last).forEach(removed::complete);

@@ -281,8 +281,14 @@ final class ShareRecords {
 
     /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
     Optional<ArchivingRun> firstArchiving() {
-        return deliveryFailures.first().map(why -> {
-            Run<Delivery> run = runs.within(why.first(), why.last()).get(0);
+        return firstArchiving(0);
+    }
+
+    /** Like {@link #firstArchiving()}, from an offset on. */
+    Optional<ArchivingRun> firstArchiving(long from) {
+        return deliveryFailures.first(from).map(why -> {
+            Run<Delivery> run =
+                    runs.within(Math.max(from, why.first()), why.last()).get(0);
             long last = run.last();
             int before = 0;
             for (Run<Integer> known : redrives.within(run.first(), run.last())) {

@@ -20,11 +20,11 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
     /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
     private static final int OVERHEAD_BYTES = 1_000;
 
-    private final DeadLetterMetadata deadLetterMetadata;
     private final boolean copies;
     private final int maxBytes;
     private final long nowMs;
     private final List<ByteBuffer> done = new ArrayList<>();
+    private DeadLetterMetadata deadLetterMetadata;
     private @Nullable RecordBatchBuilder open;
     private long openBytes;
     private int count;
@@ -48,6 +48,11 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
         this.copies = copies;
         this.maxBytes = maxBytes;
         this.nowMs = nowMs;
+    }
+
+    /** Sets the metadata of the following records. */
+    void use(DeadLetterMetadata next) {
+        deadLetterMetadata = next;
     }
 
     int count() {

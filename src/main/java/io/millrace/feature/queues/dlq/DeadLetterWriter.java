@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.group.DeadLetterConfig;
+import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
@@ -18,6 +19,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -76,27 +78,32 @@ public final class DeadLetterWriter {
     }
 
     /**
-     * Like {@link #write}, for a range of records that were all delivered. If one of them is missing now, its DLQ record only
-     * points to it, and gives {@code whyMissing} as its error.
+     * Like {@link #write}, for ascending ranges of one group and partition.
+     *
+     * @param whyMissing if present, an offset without a record gets a DLQ record that only points to it, with this error
      */
-    public Future<Outcome<Integer>> writeDelivered(
-            DeadLetterMetadata deadLetterMetadata,
+    public Future<Outcome<Integer>> writeRanges(
+            List<Run<DeadLetterMetadata>> ranges,
             DeadLetterConfig config,
             ByteBuffer batches,
-            long first,
-            long last,
-            String whyMissing) {
-        return write(deadLetterMetadata, config, letters -> {
-            long[] next = {first};
-            forEachRecord(batches, (record, compression) -> {
-                if (record.offset() >= first && record.offset() <= last) {
-                    LongStream.range(next[0], record.offset())
-                            .forEach(offset -> letters.addMissing(offset, whyMissing));
-                    letters.add(record, compression);
-                    next[0] = record.offset() + 1;
+            Optional<String> whyMissing) {
+        return write(ranges.getFirst().value(), config, letters -> {
+            try (LogCursor cursor = LogCursor.over(batches, ranges.getFirst().first())) {
+                boolean hasRecord = cursor.next();
+                for (Run<DeadLetterMetadata> range : ranges) {
+                    letters.use(range.value());
+                    for (long offset = range.first(); offset <= range.last(); offset++) {
+                        while (hasRecord && cursor.record().offset() < offset) {
+                            hasRecord = cursor.next();
+                        }
+                        if (hasRecord && cursor.record().offset() == offset) {
+                            letters.add(cursor.record(), compressionOf(cursor));
+                        } else if (whyMissing.isPresent()) {
+                            letters.addMissing(offset, whyMissing.get());
+                        }
+                    }
                 }
-            });
-            LongStream.rangeClosed(next[0], last).forEach(offset -> letters.addMissing(offset, whyMissing));
+            }
         });
     }
 
@@ -181,10 +188,12 @@ public final class DeadLetterWriter {
     private static void forEachRecord(ByteBuffer batches, RecordVisitor visitor) throws CorruptRecordException {
         try (LogCursor cursor = LogCursor.over(batches, 0)) {
             while (cursor.next()) {
-                visitor.visit(
-                        cursor.record(),
-                        Compression.ofId(cursor.batch().compressionId()).orElse(Compression.NONE));
+                visitor.visit(cursor.record(), compressionOf(cursor));
             }
         }
+    }
+
+    private static Compression compressionOf(LogCursor cursor) {
+        return Compression.ofId(cursor.batch().compressionId()).orElse(Compression.NONE);
     }
 }

@@ -15,7 +15,6 @@ import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
-import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordSlice;
@@ -25,13 +24,15 @@ import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Writes the DLQ records of one share-partition, one offset range at a time, and archives the source records only
+ * Writes the DLQ records of one share-partition, those of one read at a time, and archives the source records only
  * afterwards. Retries until it succeeds. Owned by the group's {@link HostedShareGroup}.
  */
 final class ShareDeadLetterWriter {
@@ -47,6 +48,9 @@ final class ShareDeadLetterWriter {
             "The view no longer returns this record. Look up its offset in the view's topic.";
 
     private static final long SUMMARY_PAUSE_MS = 1_000;
+
+    /** Jobs mostly fail one by one, and a write for each would fall behind the workers. */
+    private static final int MAX_LATER_RUNS = 1_000;
 
     private final HostedShareGroup host;
     private final HostedSharePartition share;
@@ -128,12 +132,25 @@ final class ShareDeadLetterWriter {
      * Writes to the DLQ only after the records' state is persisted. Otherwise two leaders could disagree about them.
      */
     private void write(ArchivingRun run, ShareConfig config) {
+        List<ArchivingRun> later = runsAfter(run);
         writes.whenPersisted()
                 .compose(lost -> lost.isPresent()
                         ? Future.succeededFuture(new Outcome.Refused<Long>(lost.get()))
-                        : run.failure().missing() ? writeMissing(run, config) : readAndWrite(run, config))
+                        : run.failure().missing() ? writeMissing(run, config) : readAndWrite(run, later, config))
                 .otherwise(broken -> Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(broken)))
                 .onSuccess(through -> written(run, through));
+    }
+
+    /** Returns the runs that may join a write. A retry has none, because it counts against the rate limit again. */
+    private List<ArchivingRun> runsAfter(ArchivingRun run) {
+        return Stream.iterate(
+                        partition.archivingAfter(run),
+                        Optional::isPresent,
+                        next -> next.flatMap(partition::archivingAfter))
+                .map(Optional::orElseThrow)
+                .takeWhile(next -> !next.failure().missing())
+                .limit(pauseMs > BACKOFF.initialMs() ? 0 : MAX_LATER_RUNS)
+                .toList();
     }
 
     /** Lists a run, or all waiting jobs that were removed in the same way, and archives them. */
@@ -155,10 +172,10 @@ final class ShareDeadLetterWriter {
                 }));
     }
 
-    private Future<Outcome<Long>> readAndWrite(ArchivingRun run, ShareConfig config) {
+    private Future<Outcome<Long>> readAndWrite(ArchivingRun run, List<ArchivingRun> later, ShareConfig config) {
         LargeRecordPermit.Claim permit = host.services().largeRecords().claim(this, LargeRecordPermit.LARGE_BYTES);
         return read(run)
-                .compose(found -> writeDeadLetters(run, config, found, permit))
+                .compose(found -> writeDeadLetters(run, later, config, found, permit))
                 .andThen(written -> permit.close());
     }
 
@@ -172,9 +189,13 @@ final class ShareDeadLetterWriter {
         return host.services().fetches().fetch(command).map(outcomes -> outcomes.get(0));
     }
 
-    /** Writes the DLQ records and returns the last source offset that they cover. */
+    /** Writes the DLQ records and returns the last offset of the run that they cover. It archives the later runs that it includes. */
     private Future<Outcome<Long>> writeDeadLetters(
-            ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found, LargeRecordPermit.Claim permit) {
+            ArchivingRun run,
+            List<ArchivingRun> later,
+            ShareConfig config,
+            Outcome<FetchedPartition> found,
+            LargeRecordPermit.Claim permit) {
         if (found instanceof Outcome.Refused<FetchedPartition> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
@@ -190,31 +211,73 @@ final class ShareDeadLetterWriter {
                 return Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN));
             }
             ByteBuffer read = RecordSlice.copyOf(records);
-            LogCursor cursor = LogCursor.over(read, run.first()).until(run.last() + 1);
-            long last = cursor.skipToEnd() - 1;
+            LogCursor cursor =
+                    LogCursor.over(read, run.first()).until((later.isEmpty() ? run : later.getLast()).last() + 1);
+            long readLast = Math.min(run.last(), cursor.skipToEnd() - 1);
             ByteBuffer batches = read.slice(read.position(), cursor.position());
             if (!admitsAll(batches, permit)) {
                 return Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN));
             }
-            DeadLetterWriter writer = host.services().deadLetterWriter();
-            DeadLetterMetadata failure = deadLetterMetadata(run, reasonOf(run));
-            if (share.isView()) {
-                return writer.writeDelivered(
-                                failure, config.deadLetters(), batches, run.first(), last, LEFT_OUT_BY_VIEW)
-                        .map(outcome -> outcome.map(count -> last));
+            long last = share.isView() ? readLast : lastPresent(read, run.first(), readLast);
+            if (last < run.first()) {
+                return Future.succeededFuture(Outcome.done(last));
             }
-            long present = lastPresent(read, run.first(), last);
-            return writer.write(
-                            failure,
+            List<ArchivingRun> joined = last == run.last() ? joining(later, batches, config) : List.of();
+            List<Run<DeadLetterMetadata>> ranges = Stream.concat(
+                            Stream.of(range(run, last)), joined.stream().map(each -> range(each, each.last())))
+                    .toList();
+            return host.services()
+                    .deadLetterWriter()
+                    .writeRanges(
+                            ranges,
                             config.deadLetters(),
                             batches,
-                            offset -> offset >= run.first() && offset <= present)
-                    .map(outcome -> outcome.map(count -> present));
+                            Optional.of(LEFT_OUT_BY_VIEW).filter(why -> share.isView()))
+                    .map(outcome -> outcome.map(count -> {
+                        if (!closed) {
+                            joined.forEach(each -> partition.archive(each.first(), each.last()));
+                        }
+                        return last;
+                    }));
         } catch (IOException | CorruptRecordException unreadable) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.STORAGE_ERROR,
                     "Failed to read " + share.source() + " at offset " + run.first() + ": " + unreadable.getMessage()));
         }
+    }
+
+    private Run<DeadLetterMetadata> range(ArchivingRun run, long last) {
+        return new Run<>(run.first(), last, deadLetterMetadata(run, reasonOf(run)));
+    }
+
+    /** Returns the first runs that still wait, have all their records in the batches, and are within the rate limit. */
+    private List<ArchivingRun> joining(List<ArchivingRun> later, ByteBuffer batches, ShareConfig config)
+            throws CorruptRecordException {
+        List<ArchivingRun> joined = new ArrayList<>();
+        try (LogCursor cursor = LogCursor.over(batches, 0)) {
+            for (ArchivingRun run : later) {
+                long count = run.last() - run.first() + 1;
+                if (closed
+                        || !partition.isArchiving(run.first(), run.last())
+                        || countThrough(cursor, run) < count
+                        || (isRateLimited(run, config)
+                                && !host.deadLetterState().mayDeadLetter(count, config))) {
+                    break;
+                }
+                joined.add(run);
+            }
+        }
+        return joined;
+    }
+
+    /** Moves the cursor to the end of a run, and counts its records. */
+    private static long countThrough(LogCursor cursor, ArchivingRun run) throws CorruptRecordException {
+        long count = 0;
+        for (long offset = -1; offset < run.last() && cursor.next(); ) {
+            offset = cursor.record().offset();
+            count += offset >= run.first() && offset <= run.last() ? 1 : 0;
+        }
+        return count;
     }
 
     /** Returns the offset before the first gap of a range, and leaves that gap to a later write. */
