@@ -220,7 +220,7 @@ public final class Dispatcher {
     private Future<?> deliver(ProducerIdentity identity, long dueByMs) {
         List<ScheduledRecord> records;
         try {
-            records = loader.next(dueByMs);
+            records = loader.next(dueByMs, !pause.equals(RepeatRateLimiter.Pause.NONE));
         } catch (IOException | CorruptRecordException unreadable) {
             health.onError("Failed to read a due record: " + unreadable.getMessage());
             return Future.succeededFuture();

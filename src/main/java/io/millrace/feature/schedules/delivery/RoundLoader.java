@@ -36,9 +36,12 @@ final class RoundLoader {
         this.totals = totals;
     }
 
-    /** Returns the first records that are due by a time. There must be one. */
-    List<ScheduledRecord> next(long dueByMs) throws IOException, CorruptRecordException {
-        int factor = ahead == null && totals.isIdle() ? SOLE_ROUND_FACTOR : 1;
+    /** Returns the first records that are due by a time. There must be one.
+     *
+     * @param followsRepeats keeps the round small, because the pause after repeats delays all records
+     */
+    List<ScheduledRecord> next(long dueByMs, boolean followsRepeats) throws IOException, CorruptRecordException {
+        int factor = ahead == null && !followsRepeats && totals.isIdle() ? SOLE_ROUND_FACTOR : 1;
         long maxBytes = factor * RecordLoader.DEFAULT_BYTES;
         RecordLoader loader = ahead == null ? new RecordLoader(log, List.of(), maxBytes) : ahead;
         List<ScheduledRecord> records = loader.take(firstDue(dueByMs, factor * MAX_ROUND_RECORDS), maxBytes);
