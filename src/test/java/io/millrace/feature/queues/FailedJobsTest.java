@@ -158,6 +158,43 @@ class FailedJobsTest {
     }
 
     @Test
+    void splitsAWriteWhoseErrorsAreLarge() {
+        String queue = create("traces", "tracers", 500);
+
+        fail(queue, "reject", 500, JsonObject.of("reason", "x".repeat(4_000)));
+
+        assertThat(awaitFailed(queue, 500))
+                .allMatch(job -> job.getString("error").length() == 4_000);
+        assertThat(http.get("/metrics").body())
+                .contains("deadletterqueuetotalproducerequests_total{group=\"tracers\"} 2.0");
+    }
+
+    @Test
+    void aFailedWriteDoesNotUseUpTheRateLimit() {
+        String queue = create("limited", "limiters", 160);
+        setConfig("limiters", "errors.deadletterqueue.topic.name", "dlq.limited");
+        setConfig("limiters", "share.deadletter.max.per.minute", "100");
+        http.createTopic("dlq.limited", 1);
+        List<String> receipts = records(http.post(queue + "receive?max_records=160", "")).stream()
+                .filter(job -> job.getLong("offset") % 2 == 0)
+                .map(job -> job.getString("receipt"))
+                .toList();
+        assertThat(http.post(
+                                queue + "reject",
+                                JsonObject.of("receipts", receipts).encode())
+                        .status())
+                .isEqualTo(200);
+
+        String enable = JsonObject.of("configs", JsonObject.of("errors.deadletterqueue.group.enable", "true"))
+                .encode();
+        assertThat(http.send("PATCH", "/admin/topics/dlq.limited/configs", "application/json", enable)
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(awaitFailed(queue, 80)).allMatch(job -> job.getInteger("delivery_count") == 1);
+    }
+
+    @Test
     void simultaneousRedrivesCopyEachJobOnce() throws Exception {
         String queue = create("twice", "twins", 500);
         fail(queue, "reject", 500, new JsonObject());

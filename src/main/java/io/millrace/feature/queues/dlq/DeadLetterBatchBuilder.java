@@ -17,9 +17,6 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
     /** Leaves room for the DLQ headers. A record that the broker cannot decode would keep it from listing those after it. */
     private static final long MAX_COPIED_HEADERS = RecordReader.MAX_DECODED_HEADERS - 100;
 
-    /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
-    private static final int OVERHEAD_BYTES = 1_000;
-
     private final boolean copies;
     private final int maxBytes;
     private final long nowMs;
@@ -104,7 +101,7 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
         for (RecordHeader header : own) {
             bytes += 3L * header.key().length() + sizeBytes(header.value());
         }
-        if (bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length() > Math.min(maxBytes, MAX_BATCH_BYTES)) {
+        if (bytes + DeadLetterHeaders.maxAddedBytes(deadLetterMetadata.error()) > Math.min(maxBytes, MAX_BATCH_BYTES)) {
             addLarge(record, compression, own);
         } else {
             append(compression, bytes, record.key(), record.value(), headers(own, record, record.failure()));
@@ -172,8 +169,7 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
             @Nullable ByteBuffer key,
             @Nullable ByteBuffer value,
             List<RecordHeader> headers) {
-        long withHeaders =
-                bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length();
+        long withHeaders = bytes + DeadLetterHeaders.maxAddedBytes(deadLetterMetadata.error());
         if (open != null && openBytes + withHeaders > Math.min(maxBytes, MAX_BATCH_BYTES)) {
             finishBatch();
         }

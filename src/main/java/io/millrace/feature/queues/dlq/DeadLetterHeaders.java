@@ -37,7 +37,15 @@ public final class DeadLetterHeaders {
     static final String REDRIVES = "dlq.redrives";
     static final String TOPIC_ID = "dlq.topic.id";
 
+    /** An upper bound on the record framing plus these headers, excluding the error text. */
+    private static final int OVERHEAD_BYTES = 1_000;
+
     private DeadLetterHeaders() {}
+
+    /** Returns an upper bound on what a DLQ record with this error adds to the size of its original. */
+    public static long maxAddedBytes(String error) {
+        return OVERHEAD_BYTES + 3L * error.length();
+    }
 
     static List<RecordHeader> write(List<RecordHeader> own, DeadLetterMetadata of, long offset, long timestampMs) {
         List<RecordHeader> headers = new ArrayList<>(own);

@@ -29,6 +29,11 @@ final class DeadLetterRateLimiter {
         return true;
     }
 
+    /** Takes back admitted records that were not written. */
+    void refund(long records) {
+        count = Math.max(0, count - records);
+    }
+
     /** Returns whether any records were throttled since the given time. */
     boolean throttledSince(long sinceMs) {
         return lastThrottledMs >= sinceMs;

@@ -83,6 +83,11 @@ final class GroupDeadLetterState {
         return false;
     }
 
+    /** Takes back records that {@link #mayDeadLetter} has admitted, but that were not written. */
+    void refund(long records) {
+        rateLimiter.refund(records);
+    }
+
     private void recheck() {
         services.vertx().setTimer(DeadLetterRateLimiter.WINDOW_MS, due -> {
             if (flooded

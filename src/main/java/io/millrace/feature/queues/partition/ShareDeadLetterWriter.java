@@ -13,6 +13,7 @@ import io.millrace.feature.queues.coordinator.DeliveryFailure;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
+import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.log.record.CorruptRecordException;
@@ -49,8 +50,8 @@ final class ShareDeadLetterWriter {
 
     private static final long SUMMARY_PAUSE_MS = 1_000;
 
-    /** Jobs mostly fail one by one, and a write for each would fall behind the workers. */
-    private static final int MAX_LATER_RUNS = 1_000;
+    /** Limits what the headers of one write add to the records of its read. */
+    private static final long MAX_ADDED_BYTES = 4 << 20;
 
     private final HostedShareGroup host;
     private final HostedSharePartition share;
@@ -59,6 +60,10 @@ final class ShareDeadLetterWriter {
     private final MissingJobWriter missing;
     private final DeadLetterWaits waits;
     private long pauseMs = BACKOFF.initialMs();
+
+    /** The records of the current write that the rate limit has admitted, and that are not written yet. */
+    private long admitted;
+
     private boolean writing;
     private boolean closed;
 
@@ -103,13 +108,14 @@ final class ShareDeadLetterWriter {
             if (next.isEmpty()) {
                 return;
             }
-            ArchivingRun run = next.get();
+            ArchivingRun run = next.get().failure().missing()
+                    ? next.get()
+                    : next.get().limitedTo(MAX_ADDED_BYTES / addedBytes(next.get()));
             ShareConfig config = host.config();
             if (!config.deadLetters().isEnabled()) {
                 partition.archive(run.first(), run.last()); // The DLQ has been disabled.
                 writes.begin();
-            } else if (isRateLimited(run, config)
-                    && !host.deadLetterState().mayDeadLetter(run.last() - run.first() + 1, config)) {
+            } else if (!admit(run, config)) {
                 partition.deferDeadLetter(
                         run.first(),
                         run.last(),
@@ -120,6 +126,19 @@ final class ShareDeadLetterWriter {
                 write(run, config);
             }
         }
+    }
+
+    private static long addedBytes(ArchivingRun run) {
+        return DeadLetterHeaders.maxAddedBytes(run.failure().error());
+    }
+
+    private boolean admit(ArchivingRun run, ShareConfig config) {
+        if (!isRateLimited(run, config)) {
+            return true;
+        }
+        boolean isAdmitted = host.deadLetterState().mayDeadLetter(run.count(), config);
+        admitted += isAdmitted ? run.count() : 0;
+        return isAdmitted;
     }
 
     /** The limit redelivers records, which a client that did not ask for a DLQ does not expect of those that it rejects. */
@@ -141,16 +160,23 @@ final class ShareDeadLetterWriter {
                 .onSuccess(through -> written(run, through));
     }
 
-    /** Returns the runs that may join a write. A retry has none, because it counts against the rate limit again. */
-    private List<ArchivingRun> runsAfter(ArchivingRun run) {
-        return Stream.iterate(
-                        partition.archivingAfter(run),
-                        Optional::isPresent,
-                        next -> next.flatMap(partition::archivingAfter))
-                .map(Optional::orElseThrow)
-                .takeWhile(next -> !next.failure().missing())
-                .limit(pauseMs > BACKOFF.initialMs() ? 0 : MAX_LATER_RUNS)
-                .toList();
+    /**
+     * Returns the runs that may join a write. Jobs mostly fail one by one, and a write for each would fall behind the workers. A
+     * retry has none, because a failed write can leave duplicates.
+     */
+    private List<ArchivingRun> runsAfter(ArchivingRun first) {
+        List<ArchivingRun> later = new ArrayList<>();
+        long leftBytes = pauseMs > BACKOFF.initialMs() ? 0 : MAX_ADDED_BYTES - first.count() * addedBytes(first);
+        Optional<ArchivingRun> next = partition.archivingAfter(first);
+        while (next.isPresent() && !next.get().failure().missing()) {
+            leftBytes -= next.get().count() * addedBytes(next.get());
+            if (leftBytes < 0) {
+                break;
+            }
+            later.add(next.get());
+            next = partition.archivingAfter(next.get());
+        }
+        return later;
     }
 
     /** Lists a run, or all waiting jobs that were removed in the same way, and archives them. */
@@ -234,6 +260,9 @@ final class ShareDeadLetterWriter {
                             batches,
                             Optional.of(LEFT_OUT_BY_VIEW).filter(why -> share.isView()))
                     .map(outcome -> outcome.map(count -> {
+                        Stream.concat(Stream.of(run.limitedTo(last - run.first() + 1)), joined.stream())
+                                .filter(each -> isRateLimited(each, config))
+                                .forEach(each -> admitted -= each.count());
                         if (!closed) {
                             joined.forEach(each -> partition.archive(each.first(), each.last()));
                         }
@@ -256,12 +285,10 @@ final class ShareDeadLetterWriter {
         List<ArchivingRun> joined = new ArrayList<>();
         try (LogCursor cursor = LogCursor.over(batches, 0)) {
             for (ArchivingRun run : later) {
-                long count = run.last() - run.first() + 1;
                 if (closed
                         || !partition.isArchiving(run.first(), run.last())
-                        || countThrough(cursor, run) < count
-                        || (isRateLimited(run, config)
-                                && !host.deadLetterState().mayDeadLetter(count, config))) {
+                        || countThrough(cursor, run) < run.count()
+                        || !admit(run, config)) {
                     break;
                 }
                 joined.add(run);
@@ -320,6 +347,8 @@ final class ShareDeadLetterWriter {
     }
 
     private void written(ArchivingRun run, Outcome<Long> through) {
+        host.deadLetterState().refund(admitted);
+        admitted = 0;
         if (closed) {
             return;
         }
