@@ -26,6 +26,13 @@ public final class Payloads {
                 : JSON.createParser(bytes(payload));
     }
 
+    /** Returns whether the payload starts with a brace, and without the zero byte that makes the parser assume UTF-16 or UTF-32. */
+    public static boolean beginsLikeUtf8Object(ByteBuffer payload) {
+        return payload.remaining() > 1
+                && payload.get(payload.position()) == '{'
+                && payload.get(payload.position() + 1) != 0;
+    }
+
     /** Returns a copy of the bytes. */
     public static byte[] bytes(ByteBuffer payload) {
         return bytes(payload, payload.remaining());

@@ -122,6 +122,10 @@ final class RecordVariables implements CelVariableResolver {
         };
     }
 
+    private Optional<Object> parse(String variable, ByteBuffer payload, FieldHistory history) {
+        return json.read(() -> Payloads.jsonParser(payload), selected(variable), history);
+    }
+
     private FieldSelection selected(String variable) {
         return Objects.requireNonNull(selection.inside(variable));
     }
@@ -165,11 +169,15 @@ final class RecordVariables implements CelVariableResolver {
         if (payload == null) {
             return NullValue.NULL_VALUE;
         }
+        // The parser rejects what is not text, so an object needs no pass that checks its characters.
+        boolean isObject = Payloads.beginsLikeUtf8Object(payload);
+        Optional<Object> object = isObject ? parse(variable, payload, history) : Optional.empty();
+        if (object.isPresent()) {
+            return object.get();
+        }
         return switch (PayloadFormat.presumed(payload)) {
             case NULL -> NullValue.NULL_VALUE;
-            case JSON, TEXT ->
-                json.read(() -> Payloads.jsonParser(payload), selected(variable), history)
-                        .orElseGet(() -> text(payload));
+            case JSON, TEXT -> (isObject ? object : parse(variable, payload, history)).orElseGet(() -> text(payload));
             case INT32 -> (long) payload.getInt(payload.position());
             case INT64 -> payload.getLong(payload.position());
             case BINARY -> CelByteString.of(Payloads.bytes(payload));

@@ -19,12 +19,14 @@ import io.millrace.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares filters that skip fields with the same filters on the complete tree. {@code -Dseeds} sets the number of runs. */
 class FieldSelectionPropertyTest {
@@ -126,6 +128,27 @@ class FieldSelectionPropertyTest {
             assertThat(quick.unseenFields()).isEqualTo(evaluated.unseenFields());
         }
         assertThat(verdicts).containsExactly(Verdict.values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c0af", "e080af", "eda0bdedb880", "f08080af", "f4908080", "e9", "80", "01", "0c"})
+    void failsOnAnObjectThatIsNotTextEvenInASkippedField(String hex) {
+        String bytes = new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
+        RecordFilter filter = compile("value.a == 1");
+
+        for (String field : List.of("\"b\":\"#\"", "\"#\":1", "\"b\":{\"long name #\":[\"#\"]}")) {
+            String json = "{\"a\":1," + field + "}";
+            assertThat(filter.test(candidate(StandardCharsets.UTF_8.encode(json))))
+                    .isEqualTo(Verdict.ACCEPTED);
+            assertThat(filter.test(candidate(StandardCharsets.UTF_16LE.encode(json))))
+                    .isEqualTo(Verdict.FAILED);
+            assertThat(filter.test(candidate(StandardCharsets.ISO_8859_1.encode(json.replace("#", bytes)))))
+                    .isEqualTo(Verdict.FAILED);
+        }
+    }
+
+    private static Candidate candidate(ByteBuffer value) {
+        return new Candidate(0, 0, 0, ByteBuffer.allocate(0), value, List.of(), FieldHistory.NONE);
     }
 
     /** The field {@code old} was renamed to {@code city}, and {@code added} has a default, at the top and within {@code a}. */
