@@ -34,10 +34,17 @@ public enum PayloadFormat {
         return lowerName;
     }
 
-    /** Detects the format. This takes one pass over the bytes, and a second one if they start like JSON. */
+    /** Detects the format. A JSON object takes one pass over the bytes, because the parser rejects what is not text. */
     public static PayloadFormat of(@Nullable ByteBuffer payload) {
+        if (payload == null) {
+            return NULL;
+        }
+        boolean isObject = Payloads.beginsLikeUtf8Object(payload);
+        if (isObject && isJson(payload)) {
+            return JSON;
+        }
         PayloadFormat format = presumed(payload);
-        return payload != null && format == JSON && !isJson(payload) ? TEXT : format;
+        return format == JSON && (isObject || !isJson(payload)) ? TEXT : format;
     }
 
     /** Like {@link #of}, but takes all text that starts like JSON for JSON. For callers that parse it anyway, or treat both alike. */
