@@ -36,7 +36,7 @@ export default function DeadLetterPage({ params: { topic } }) {
   useEffect(() => { if (task.value?.began_ms) refresh(); }, [task.value?.began_ms, task.value?.state, task.value?.redriven]);
   useEffect(() => { if (records.value) records.reload(); }, [about.value?.open]);
   if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting DLQ records" />`}<//>`;
-  const { open, approximate, oldest_ms: oldest, reasons } = about.value;
+  const { open, approximate, oldest_ms: oldest, reasons, counted, counted_all: countedAll } = about.value;
   const choice = chosen.size ? { records: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
   const whose = chosen.size ? `${count(chosen.size)} selected` : filter ? 'matching' : 'all';
   const none = open === 0 ? 'There are no unresolved records.' : '';
@@ -61,7 +61,7 @@ export default function DeadLetterPage({ params: { topic } }) {
     <//>
     <${Problem} error=${about.error} />
     <${Task} topic=${topic} task=${task.value} onChange=${task.reload} />
-    ${reasons.length > 0 && html`<${Panel} title="Failure reasons"><${Table} bare label="Reasons" columns=${reasonColumns(filter, (next) => setQuery({ filter: next }))} rows=${reasons}
+    ${reasons.length > 0 && html`<${Panel} title=${countedAll || counted >= open ? 'Failure reasons' : `Failure reasons of the first ${plural(counted, 'record')}`}><${Table} bare label="Reasons" columns=${reasonColumns(filter, (next) => setQuery({ filter: next }))} rows=${reasons}
       rowKey=${(reason) => reason.filter} /><//>`}
     <div class="bar"><${Choice} label="Record state" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'open' ? '' : next })} />
       ${filter && html`<code class="cut">${filter}</code><button type="button" class="link" onClick=${() => setQuery({ filter: '' })}>Clear filter</button>`}
