@@ -32,16 +32,8 @@ record ReleaseCandidateSample(FatJarNode node) {
     private static final String RETRIES = TOPICS + "retries/queues/retriers";
     private static final String FAILURES = TOPICS + "failures/queues/failers";
 
-    /** Writes the sample to brokers of 1.0.0-rc1, where a transaction can end after the deletion of its topic. */
+    /** The deletion aborts the open transaction. In the archives of 1.0.0-rc1, both transactions ended after it. */
     void write() throws Exception {
-        try (ClientSession session = new ClientSession(node)) {
-            writeJobsAndCheckpoint(session);
-            writeInterruptedTransactions(session);
-        }
-    }
-
-    /** Writes the same content to brokers of this version, where the deletion aborts the open transaction. */
-    void writeAfterUpgrade() throws Exception {
         try (ClientSession session = new ClientSession(node)) {
             writeJobsAndCheckpoint(session);
             session.create("interrupted", 1, Map.of());
@@ -149,25 +141,6 @@ record ReleaseCandidateSample(FatJarNode node) {
 
     private EventStream stream(String lastId) {
         return new EventStream(node.http() + TOPICS + "streamed/stream?from=earliest", lastId);
-    }
-
-    /** Each producer's next transaction has the opposite outcome, so only the metadata has the right one. */
-    private void writeInterruptedTransactions(ClientSession session) throws Exception {
-        session.create("interrupted", 1, Map.of());
-        session.create("continued", 1, Map.of());
-        KafkaProducer<String, String> committer = session.producer(Map.of("transactional.id", "committer"));
-        KafkaProducer<String, String> aborter = session.producer(Map.of("transactional.id", "aborter"));
-        committer.initTransactions();
-        aborter.initTransactions();
-        begin(aborter, "interrupted", "aborted");
-        begin(committer, "interrupted", "committed");
-        session.admin().deleteTopics(List.of("interrupted")).all().get();
-        committer.commitTransaction();
-        aborter.abortTransaction();
-        begin(committer, "continued", "aborted");
-        committer.abortTransaction();
-        begin(aborter, "continued", "committed");
-        aborter.commitTransaction();
     }
 
     private static void begin(KafkaProducer<String, String> producer, String topic, String value) throws Exception {

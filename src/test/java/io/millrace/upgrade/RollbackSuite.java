@@ -101,7 +101,7 @@ final class RollbackSuite {
                     .isEqualTo(HAS_NEW_FORMATS);
             unrecorded.commit();
             writeContent();
-            new ReleaseCandidateSample(first).writeAfterUpgrade();
+            new ReleaseCandidateSample(first).write();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
             String tokenUpgraded = upgraded.write();
 

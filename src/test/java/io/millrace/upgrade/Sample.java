@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,6 +30,9 @@ record Sample(Path home) {
     static final int BUSY_PARTITIONS = 4;
 
     static final int BUSY_RECORDS = 100;
+
+    /** The records of the topic {@code states}, oldest first. A backup of the cluster follows each. */
+    static final List<String> BACKUP_STATES = List.of("first", "second", "third");
 
     static final String CENTURY_MS = Long.toString(100L * 365 * 86_400_000);
 

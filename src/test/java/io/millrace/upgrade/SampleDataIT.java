@@ -7,6 +7,7 @@ import io.millrace.metadata.ChangeKind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
@@ -24,20 +25,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The data directories and the bucket that {@link SampleWriter} wrote with earlier versions keep all their content in the current version. */
 @Tag("slow")
 class SampleDataIT {
     private static final String COMMIT = "51feb6b2";
     private static final String RELEASE_CANDIDATE = "edf5a30a7";
+    private static final String RELEASE = "f1a480125";
 
-    @Test
-    void opensTheDataDirectory(@TempDir Path home) throws Exception {
-        Sample sample = SampleArchive.unpack(COMMIT, home);
+    @ParameterizedTest
+    @ValueSource(strings = {COMMIT, RELEASE + "-bucket"})
+    void opensTheDataDirectory(String archive, @TempDir Path home) throws Exception {
+        Sample sample = SampleArchive.unpack(archive, home);
         try (StoreServer store = sample.store();
                 FatJarNode source = sample.source();
                 FatJarNode node = sample.node("node", store, source)) {
@@ -63,10 +66,11 @@ class SampleDataIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {COMMIT, RELEASE + "-bucket"})
     @RequiresFeature({"tiering", "queues"})
-    void restoresFromTheBucket(@TempDir Path home) throws Exception {
-        Sample sample = SampleArchive.unpack(COMMIT, home);
+    void restoresFromTheBucket(String archive, @TempDir Path home) throws Exception {
+        Sample sample = SampleArchive.unpack(archive, home);
         try (StoreServer store = sample.store();
                 FatJarNode source = sample.source();
                 FatJarNode node = sample.node("restored", store, source)) {
@@ -120,7 +124,8 @@ class SampleDataIT {
     @CsvSource({
         "7161c04f, 2027-01-02T10:36:24Z, mrt_832ef300b0fb8607_e720955c620dcacc88332e5ad80f9700212eb6da9658781b6d0c2b3dbff6a783",
         "edf5a30a7, 2027-01-04T20:33:00Z, mrt_2080f7d6cfa608d5_d602eeaec1aff015653f14e53c399d30d62495e574566902addd3999ff57a768",
-        "edf5a30a7-backup, 2027-01-04T20:33:00Z, mrt_605834525aa9fbc7_94f1eb0facca0cb6a460ad40e84e052a3cc86e6a1c419dce33d1d07fac7f0083"
+        "edf5a30a7-backup, 2027-01-04T20:33:00Z, mrt_605834525aa9fbc7_94f1eb0facca0cb6a460ad40e84e052a3cc86e6a1c419dce33d1d07fac7f0083",
+        "f1a480125, 2027-01-09T16:38:00Z, mrt_fa510b6406ce46d7_44ae2fd35f27432bec34276d43c149f6b5f80162e7ad0ae6feb884ad870a5f18"
     })
     @RequiresFeature({"iceberg", "views", "schedules", "queues", "holds"})
     void opensAKilledBrokerOrItsBackupWithoutFinalizingIt(
@@ -143,8 +148,13 @@ class SampleDataIT {
                 SampleChecks.checkTables(node, session);
             }
             new ApplicationSample(node, "app").check(token);
-            checkUnfinalized(node);
-            if (archive.startsWith(RELEASE_CANDIDATE)) {
+            if (archive.startsWith(RELEASE)) {
+                new ReleaseSample(node).check();
+                new ReleaseSample(node).checkTable();
+            } else {
+                checkUnfinalized(node);
+            }
+            if (archive.startsWith(RELEASE_CANDIDATE) || archive.startsWith(RELEASE)) {
                 new ReleaseCandidateSample(node).check();
                 node.kill();
                 runAt(overdueAt.plus(Duration.ofDays(1)), clock, node);
@@ -155,7 +165,11 @@ class SampleDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"7161c04f-cluster, 2027-01-04T20:33:00Z", "edf5a30a7-cluster, 2027-01-04T20:33:00Z"})
+    @CsvSource({
+        "7161c04f-cluster, 2027-01-04T20:33:00Z",
+        "edf5a30a7-cluster, 2027-01-04T20:33:00Z",
+        "f1a480125-cluster, 2027-01-09T16:39:00Z"
+    })
     @RequiresFeature({"views", "queues"})
     void opensAKilledClusterWithTwoOfItsThreeBrokers(String archive, Instant writtenAt, @TempDir Path home)
             throws Exception {
@@ -172,9 +186,40 @@ class SampleDataIT {
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
                 SampleChecks.checkView(session);
             }
-            if (archive.startsWith(RELEASE_CANDIDATE)) {
+            if (archive.startsWith(RELEASE_CANDIDATE) || archive.startsWith(RELEASE)) {
                 new ReleaseCandidateSample(node).check();
             }
+            if (archive.startsWith(RELEASE)) {
+                new ReleaseSample(node).check();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2027-01-09T16:39:10Z, 1", "2027-01-09T16:39:20Z, 3"})
+    @RequiresFeature({"backup", "views", "queues"})
+    void restoresAStateOfAClusterBackup(Instant asOf, int states, @TempDir Path home) throws Exception {
+        SampleArchive.unpack(RELEASE + "-cluster-backup", home);
+        try (FatJarNode node = new Sample(home.resolve("restored")).standalone()) {
+            List<String> arguments = new ArrayList<>(List.of(node.startArguments()));
+            arguments.set(0, "restore");
+            arguments.addAll(
+                    List.of("--from", home.resolve("node/data").toString(), "--as-of", asOf.toString(), "--yes"));
+            runAt(asOf.plusSeconds(60), new ClockShift(home), node);
+
+            try (ChildProcess restore = FatJarNode.run(home, arguments.toArray(String[]::new))) {
+                assertThat(restore.awaitExit(Await.PATIENCE)).as(restore::story).isZero();
+            }
+            node.start();
+
+            assertThat(CommittedReader.read(node.bootstrap(), "states", 1))
+                    .isEqualTo(Sample.BACKUP_STATES.subList(0, states));
+            SampleChecks.checkSmallWrites(node);
+            try (ClientSession session = new ClientSession(node)) {
+                SampleChecks.checkView(session);
+            }
+            new ReleaseCandidateSample(node).check();
+            new ReleaseSample(node).check();
         }
     }
 

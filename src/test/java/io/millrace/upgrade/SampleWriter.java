@@ -11,6 +11,7 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,9 +38,15 @@ import org.apache.kafka.streams.state.Stores;
 
 /**
  * Writes the input of {@link SampleDataIT}. Run it on the test class path with {@code -Dmillrace.it.jar=JAR}, the jar of the version to record, and
- * the argument {@code src/test/resources/upgrade/COMMIT.zip}. With the second argument {@code killed}, it records a standalone node after a crash,
- * with {@code backup} the backup directory of such a node, and with {@code cluster} three brokers after a crash.
- * An archive that is checked in is never written again.
+ * the arguments {@code src/test/resources/upgrade/COMMIT[-KIND].zip KIND}. An archive that is checked in is never written again. The kinds are:
+ *
+ * <ul>
+ *   <li>{@code killed}: a standalone broker after a crash
+ *   <li>{@code bucket}: the same, with tiered storage and a mirror link
+ *   <li>{@code backup}: the backup directory of a standalone broker
+ *   <li>{@code cluster}: three brokers after a crash
+ *   <li>{@code cluster-backup}: the backup directory of three brokers, with two older states
+ * </ul>
  */
 public final class SampleWriter {
     private final ClientSession session;
@@ -54,24 +61,25 @@ public final class SampleWriter {
 
     public static void main(String[] arguments) throws Exception {
         Sample sample = new Sample(Files.createTempDirectory("sample"));
-        switch (arguments.length > 1 ? arguments[1] : "stopped") {
-            case "stopped" -> writeAndStop(sample);
+        switch (arguments[1]) {
+            case "bucket" -> writeWithBucket(sample);
             case "killed" -> writeAndKill(sample, Optional.empty());
-            case "backup" -> writeBackup(sample);
-            case "cluster" -> writeClusterAndKill(sample);
+            case "backup" -> writeAndKill(original(sample), Optional.of(backupDirectory(sample)));
+            case "cluster" -> writeClusterAndKill(sample, Optional.empty());
+            case "cluster-backup" -> writeClusterAndKill(original(sample), Optional.of(backupDirectory(sample)));
             default -> throw new IllegalArgumentException("Unknown kind of sample: " + arguments[1]);
         }
         System.out.println("The sample was written at " + Instant.now());
         SampleArchive.pack(sample, Path.of(arguments[0]));
     }
 
-    private static void writeAndStop(Sample sample) throws Exception {
+    private static void writeWithBucket(Sample sample) throws Exception {
         try (StoreServer store = sample.store();
                 FatJarNode source = sample.source();
                 FatJarNode node = sample.node("node", store, source)) {
             // Relative, so that no file holds a path of the machine that wrote it.
             source.set("log.dirs", "data");
-            node.set("log.dirs", "data");
+            keepFilesSmall(node);
             node.set("remote.log.manager.task.interval.ms", "200");
             node.set("remote.backup.interval.ms", "1000");
             store.start();
@@ -87,7 +95,7 @@ public final class SampleWriter {
                 writer.streamsGroup(sample.home());
             }
             Await.passing(Duration.ofSeconds(10)); // Several backup intervals; SampleDataIT checks the backups.
-            assertThat(node.terminate(Await.PATIENCE)).isZero();
+            node.kill();
             assertThat(source.terminate(Await.PATIENCE)).isZero();
         }
     }
@@ -98,6 +106,7 @@ public final class SampleWriter {
             node.start();
             System.out.println("The API token is " + new ApplicationSample(node, "app").write());
             new ReleaseCandidateSample(node).write();
+            new ReleaseSample(node).write();
             try (ClientSession session = new ClientSession(node)) {
                 SampleWriter writer = new SampleWriter(node, session);
                 writer.compactedTopicWithTable();
@@ -107,35 +116,49 @@ public final class SampleWriter {
                 writer.schedules();
                 writer.smallWrites();
                 if (backup.isPresent()) {
-                    try (ChildProcess command =
-                            FatJarNode.run(sample.home(), "backup", backup.get().toString(), "--http", node.http())) {
-                        assertThat(command.awaitExit(Await.PATIENCE))
-                                .as(command::story)
-                                .isZero();
-                    }
+                    backUp(node, backup.get());
                 }
                 node.kill();
             }
         }
     }
 
-    /** The backup takes the place of the sample's data directory. */
-    private static void writeBackup(Sample sample) throws Exception {
-        Path node = Files.createDirectories(sample.home().resolve("node"));
-        writeAndKill(new Sample(sample.home().resolve("original")), Optional.of(node.resolve("data")));
+    private static Sample original(Sample sample) {
+        return new Sample(sample.home().resolve("original"));
     }
 
-    private static void writeClusterAndKill(Sample sample) throws Exception {
+    /** The backup takes the place of the sample's data directory. */
+    private static Path backupDirectory(Sample sample) throws IOException {
+        return Files.createDirectories(sample.home().resolve("node")).resolve("data");
+    }
+
+    private static void backUp(FatJarNode node, Path target) throws Exception {
+        try (ChildProcess command = FatJarNode.run(
+                node.logDir().getParent(), "backup", target.toString(), "--keep", "3", "--http", node.http())) {
+            assertThat(command.awaitExit(Await.PATIENCE)).as(command::story).isZero();
+            System.out.println(command.stdout());
+        }
+    }
+
+    private static void writeClusterAndKill(Sample sample, Optional<Path> backup) throws Exception {
         try (FatJarCluster cluster = sample.cluster()) {
             IntStream.rangeClosed(1, 3).mapToObj(cluster::node).forEach(SampleWriter::keepFilesSmall);
             cluster.start(1, 2, 3);
             cluster.createTopics(new NewTopic("busy", Sample.BUSY_PARTITIONS, (short) 3));
             new ReleaseCandidateSample(cluster.node(1)).write();
+            new ReleaseSample(cluster.node(1)).write();
             try (ClientSession session = new ClientSession(cluster.node(1))) {
                 SampleWriter writer = new SampleWriter(cluster.node(1), session);
                 writer.producers();
                 writer.view();
                 writer.fillBusyTopic();
+                if (backup.isPresent()) {
+                    session.create("states", 1, Map.of());
+                    for (String state : Sample.BACKUP_STATES) {
+                        writer.send("states", state, state);
+                        backUp(cluster.node(1), backup.get());
+                    }
+                }
                 for (int id = 1; id <= 3; id++) {
                     cluster.node(id).kill();
                 }
@@ -340,7 +363,7 @@ public final class SampleWriter {
     }
 
     /** Loading a table commits the records that it lacks. */
-    private void commitTable(String topic) {
+    void commitTable(String topic) {
         Await.until(
                 "the table has all records",
                 () -> http.get("/iceberg/v1/namespaces/topics/tables/" + topic).status() == 200);
