@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The cluster's own defaults for {@code default.replication.factor} and {@code min.insync.replicas}, each of which applies unless
- * its key is configured. They are recorded when a cluster bootstraps or is resized, so neither an upgrade nor an outage changes
+ * its key is configured. They are recorded when a cluster bootstraps, is resized or is restored, so neither an upgrade nor an outage changes
  * them. Stateless.
  */
 public final class DefaultReplication {
@@ -30,19 +30,37 @@ public final class DefaultReplication {
         if (config.cluster().bootstrapSize() < REPLICATED) {
             return List.of();
         }
-        // Topics with two replicas would reject writes whenever a broker restarts.
-        boolean pairs = config.defaultReplicationFactor() == MIN_ISR;
-        return List.of(set(Map.of(), REPLICATED, !pairs));
+        return List.of(new BrokerConfigChanged(ClusterImage.RECORDED_DEFAULTS, derive(config, REPLICATED)));
     }
 
-    /** Returns the change to the recorded defaults. It never lowers the minimum ISR. */
-    public static MetadataChange set(Map<String, String> before, int replicationFactor, boolean raisesMinIsr) {
-        Map<String, String> defaults = new HashMap<>(before);
-        defaults.put(KEY, Integer.toString(replicationFactor));
-        if (raisesMinIsr) {
-            defaults.put(MIN_ISR_KEY, Integer.toString(MIN_ISR));
-        }
-        return new BrokerConfigChanged(ClusterImage.RECORDED_DEFAULTS, defaults);
+    /** Returns the defaults of a cluster that is restored to this many brokers: those of a new one, or the original's higher factor. */
+    public static Map<String, String> atRestore(BrokerConfig startup, ClusterImage original, int brokers) {
+        int factor = Math.min(brokers, Math.max(recordedFactor(original), brokers >= REPLICATED ? REPLICATED : 1));
+        return factor == 1 ? Map.of() : derive(EffectiveConfigs.ofBroker(startup, original), factor);
+    }
+
+    /** Returns the defaults after a resize to this replication factor. It never lowers the minimum ISR. */
+    static Map<String, String> atResize(BrokerConfig config, ClusterImage image, int replicationFactor) {
+        Map<String, String> defaults = new HashMap<>(recorded(image));
+        defaults.putAll(derive(config, replicationFactor));
+        return defaults;
+    }
+
+    /** The minimum ISR is 2 if topics get three replicas. Those with two would reject writes whenever a broker restarts. */
+    private static Map<String, String> derive(BrokerConfig config, int replicationFactor) {
+        boolean pairs = config.explicit(KEY).isPresent() && config.defaultReplicationFactor() == MIN_ISR;
+        String factor = Integer.toString(replicationFactor);
+        return replicationFactor >= REPLICATED && !pairs
+                ? Map.of(KEY, factor, MIN_ISR_KEY, Integer.toString(MIN_ISR))
+                : Map.of(KEY, factor);
+    }
+
+    static Map<String, String> recorded(ClusterImage image) {
+        return image.dynamicConfigs().brokers().getOrDefault(ClusterImage.RECORDED_DEFAULTS, Map.of());
+    }
+
+    static int recordedFactor(ClusterImage image) {
+        return Integer.parseInt(recorded(image).getOrDefault(KEY, "1"));
     }
 
     /** Returns the replication factor of a topic that is created without one. */

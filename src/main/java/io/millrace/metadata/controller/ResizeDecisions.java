@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +79,7 @@ public final class ResizeDecisions {
         }
         changes.addAll(started.changes());
         resize.leaving().forEach(this::drain);
-        adjustDefault();
+        adjustDefaults();
         warnAboutMinIsr();
         if (resize instanceof Resize.Grow grow) {
             Stream.of(InternalTopicDefinition.values()).forEach(definition -> raiseMinIsr(definition, grow));
@@ -156,28 +158,42 @@ public final class ResizeDecisions {
         }
     }
 
-    private void adjustDefault() {
+    /** Records the defaults even if the config overrides one of them, because the other may still apply. */
+    private void adjustDefaults() {
+        if (resize instanceof Resize.Replicate) {
+            return;
+        }
+        int recordedFactor = DefaultReplication.recordedFactor(image);
+        int factor = factorAfter(recordedFactor);
+        Map<String, String> before = DefaultReplication.recorded(image);
+        Map<String, String> after = DefaultReplication.atResize(config, image, factor);
+        boolean raisesMinIsr = !Objects.equals(before.get(MIN_ISR), after.get(MIN_ISR));
+        if (factor != recordedFactor || raisesMinIsr) {
+            changes.add(new BrokerConfigChanged(ClusterImage.RECORDED_DEFAULTS, after));
+        }
         int current = config.defaultReplicationFactor();
-        int wanted = current;
-        if (resize instanceof Resize.Grow grow) {
-            wanted = Math.max(current, grow.replicationFactor());
-        } else if (resize instanceof Resize.Shrink) {
-            wanted = Math.min(current, image.brokers().size() - resize.leaving().size());
+        int wanted = factorAfter(current);
+        if (wanted != current) {
+            notes.add(
+                    config.explicit(DefaultReplication.KEY).isPresent()
+                            ? "%s is configured as %s. Change it to %s for new topics."
+                                    .formatted(DefaultReplication.KEY, current, wanted)
+                            : "The default replication factor of new topics changes from %s to %s."
+                                    .formatted(current, wanted));
         }
-        if (wanted != current && config.explicit(DefaultReplication.KEY).isPresent()) {
-            notes.add("%s is configured as %s. Change it to %s for new topics."
-                    .formatted(DefaultReplication.KEY, current, wanted));
-        } else if (wanted != current) {
-            boolean raisesMinIsr = current < DefaultReplication.REPLICATED && wanted >= DefaultReplication.REPLICATED;
-            changes.add(DefaultReplication.set(
-                    image.dynamicConfigs().brokers().getOrDefault(ClusterImage.RECORDED_DEFAULTS, Map.of()),
-                    wanted,
-                    raisesMinIsr));
-            notes.add("The default replication factor of new topics changes from %s to %s.".formatted(current, wanted));
-            if (raisesMinIsr && config.explicit(MIN_ISR).isEmpty()) {
-                notes.add("The default %s of all topics will be %s.".formatted(MIN_ISR, DefaultReplication.MIN_ISR));
-            }
+        if (raisesMinIsr && config.explicit(MIN_ISR).isEmpty()) {
+            notes.add("The default %s of all topics will be %s.".formatted(MIN_ISR, DefaultReplication.MIN_ISR));
+        } else if (factor >= DefaultReplication.REPLICATED
+                && config.explicit(MIN_ISR).equals(OptionalInt.of(1))) {
+            notes.add("%s is configured as 1. Remove it, so that two replicas must have each acknowledged record."
+                    .formatted(MIN_ISR));
         }
+    }
+
+    private int factorAfter(int before) {
+        return resize instanceof Resize.Grow grow
+                ? Math.max(before, grow.replicationFactor())
+                : Math.min(before, image.brokers().size() - resize.leaving().size());
     }
 
     private void warnAboutMinIsr() {

@@ -6,7 +6,9 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
@@ -71,14 +73,67 @@ class DefaultReplicationTest {
         assertThat(minIsr(BrokerConfig.defaults())).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "default.replication.factor, 1, 2",
+        "default.replication.factor, 2, 1",
+        "default.replication.factor, 3, 2",
+        "min.insync.replicas, 1, 1"
+    })
+    void bootstrapGrowthAndRestoreAgreeOnTheMinimumIsr(String key, String value, int expected) {
+        BrokerConfig config =
+                BrokerConfig.defaults().with("cluster", "a:1,b:1,c:1").with(key, value);
+        ClusterState single = cluster.add("-").state;
+        ClusterState joined = cluster.add("--").state;
+
+        List<ClusterState> results = List.of(
+                single.apply(DefaultReplication.atBootstrap(config)),
+                joined.apply(new ResizeDecisions(cluster.controller, config, joined, new Resize.Grow(3))
+                        .step(1)
+                        .changes()),
+                single.apply(List.of(new BrokerConfigChanged(
+                        ClusterImage.RECORDED_DEFAULTS, DefaultReplication.atRestore(config, single.image(), 3)))));
+
+        assertThat(results).map(state -> minIsr(config, state)).containsOnly(expected);
+    }
+
+    @Test
+    void growingAgainRaisesAMinimumThatAnEarlierVersionLeftAtOne() {
+        cluster.add("---")
+                .apply(new BrokerConfigChanged(ClusterImage.CLUSTER_DEFAULT, Map.of(DefaultReplication.KEY, "3")));
+
+        cluster.run(new Resize.Grow(3), 100);
+
+        assertThat(minIsr(BrokerConfig.defaults())).isEqualTo(2);
+    }
+
+    @Test
+    void aRestoreToFewerBrokersGetsTheirDefaults() {
+        cluster.add("---").apply(ofNewCluster());
+
+        assertThat(DefaultReplication.atRestore(BrokerConfig.defaults(), cluster.state.image(), 2))
+                .isEqualTo(Map.of(DefaultReplication.KEY, "2"));
+        assertThat(DefaultReplication.atRestore(BrokerConfig.defaults(), cluster.state.image(), 1))
+                .isEmpty();
+    }
+
+    private static MetadataChange ofNewCluster() {
+        return DefaultReplication.atBootstrap(BrokerConfig.defaults().with("cluster", "a:1,b:1,c:1"))
+                .getFirst();
+    }
+
     private int minIsr(BrokerConfig startup) {
-        return TopicConfig.of(EffectiveConfigs.ofBroker(startup, cluster.state.image()), Map.of())
+        return minIsr(startup, cluster.state);
+    }
+
+    private static int minIsr(BrokerConfig startup, ClusterState state) {
+        return TopicConfig.of(EffectiveConfigs.ofBroker(startup, state.image()), Map.of())
                 .minInsyncReplicas();
     }
 
     @Test
     void appliesWhileABrokerIsDown() {
-        cluster.add("---").apply(DefaultReplication.set(Map.of(), 3, true));
+        cluster.add("---").apply(ofNewCluster());
         cluster.setState(3, State.FENCED);
 
         cluster.create("orders", 1, CreateTopic.DEFAULT);
@@ -89,7 +144,7 @@ class DefaultReplicationTest {
 
     @Test
     void staticAndDynamicConfigsTakePrecedence() {
-        cluster.add("---").apply(DefaultReplication.set(Map.of(), 3, true));
+        cluster.add("---").apply(ofNewCluster());
         BrokerConfig configured = BrokerConfig.defaults().with(DefaultReplication.KEY, "1");
         assertThat(DefaultReplication.of(configured, cluster.state.image())).isEqualTo(1);
 

@@ -85,7 +85,9 @@ class UsersJournalTest {
         ClusterState revoked = empty.apply(
                 UserDecisions.revokeSessions(empty, "user ann", 100, 0).changes());
 
-        ClusterState replayed = revoked.apply(copy(List.of(DefaultReplication.set(Map.of(), 3, true))));
+        ClusterState replayed = revoked.apply(copy(
+                List.of(DefaultReplication.atBootstrap(BrokerConfig.defaults().with("cluster", "a:1,b:1,c:1"))
+                        .getFirst())));
 
         for (ClusterState state : List.of(replayed, empty.apply(copy(replayed.toChanges())))) {
             assertThat(DefaultReplication.of(BrokerConfig.defaults(), state.image()))

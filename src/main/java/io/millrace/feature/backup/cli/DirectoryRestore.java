@@ -240,7 +240,7 @@ public final class DirectoryRestore implements Restoration {
             copy.run(
                     config.cluster().isStandalone()
                             ? Placement.onStandaloneBroker(original, config.nodeId())
-                            : Placement.onCluster(original, brokers),
+                            : Placement.onCluster(original, brokers, config),
                     config.nodeId(),
                     new Progress("Copied", manifest.sizeBytes(), context.clock(), context.console()::printErr));
         } catch (BackupException | AccessDeniedException failed) {

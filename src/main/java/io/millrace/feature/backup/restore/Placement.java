@@ -1,5 +1,6 @@
 package io.millrace.feature.backup.restore;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -39,23 +40,26 @@ public final class Placement {
     private final List<Integer> after;
     private final int first;
     private final boolean standalone;
+    private final Map<String, String> defaults;
     private int placed;
 
-    private Placement(ClusterState original, List<Integer> brokers, boolean standalone) {
+    private Placement(ClusterState original, List<Integer> brokers, boolean standalone, Map<String, String> defaults) {
         this.original = original;
         this.before = original.image().brokers().keySet().stream().sorted().toList();
         this.after = brokers.stream().sorted().toList();
         this.first = brokers.get(0);
         this.standalone = standalone;
+        this.defaults = defaults;
     }
 
     public static ClusterState onStandaloneBroker(ClusterState original, int nodeId) {
-        return new Placement(original, List.of(nodeId), true).rewrite();
+        return new Placement(original, List.of(nodeId), true, Map.of()).rewrite();
     }
 
     /** Takes the IDs of the new brokers, beginning with the one that gets the backup. */
-    public static ClusterState onCluster(ClusterState original, List<Integer> brokers) {
-        return new Placement(original, brokers, false).rewrite();
+    public static ClusterState onCluster(ClusterState original, List<Integer> brokers, BrokerConfig config) {
+        Map<String, String> defaults = DefaultReplication.atRestore(config, original.image(), brokers.size());
+        return new Placement(original, brokers, false, defaults).rewrite();
     }
 
     /** Returns the ID of the broker that stands for all in a backup: the lowest one that has replicas. */
@@ -84,6 +88,9 @@ public final class Placement {
     private ClusterState rewrite() {
         List<MetadataChange> changes = new ArrayList<>();
         original.toChanges().forEach(change -> rewrite(change).ifPresent(changes::add));
+        if (!defaults.isEmpty()) {
+            changes.add(new BrokerConfigChanged(ClusterImage.RECORDED_DEFAULTS, defaults));
+        }
         changes.add(new BrokerRegistered(new BrokerRegistration(first, List.of(), Optional.empty()).restored()));
         return ClusterState.empty(first)
                 .apply(changes)
@@ -115,7 +122,7 @@ public final class Placement {
     }
 
     private Optional<MetadataChange> rewriteConfigs(int nodeId, Map<String, String> configs) {
-        if (nodeId == ClusterImage.LOG_DIRECTORIES) {
+        if (nodeId == ClusterImage.LOG_DIRECTORIES || nodeId == ClusterImage.RECORDED_DEFAULTS) {
             return Optional.empty();
         }
         configs.remove(ControllerTasks.DRAINING_KEY);

@@ -2,6 +2,7 @@ package io.millrace.feature.resources.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.resources.plan.ResourceWorker;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -33,7 +34,10 @@ class ExporterTest {
 
     @Test
     void doesNotTakeTheRecordedReplicationFactorForABrokersConfig() {
-        assertThat(omissionsAfter(DefaultReplication.set(Map.of(), 3, true))).isEmpty();
+        assertThat(omissionsAfter(
+                        DefaultReplication.atBootstrap(BrokerConfig.defaults().with("cluster", "a:1,b:1,c:1"))
+                                .getFirst()))
+                .isEmpty();
     }
 
     private List<String> omissionsAfter(MetadataChange change) {
