@@ -223,7 +223,13 @@ final class RouteWiring {
         new PasswordResource(vertx, users, services.cluster(), allBrokers, clock).addTo(routes, passwordClients);
         metrics.addTo(routes);
         DiagnosticsResource.Sources sources = new DiagnosticsResource.Sources(
-                services.cluster(), services.configs(), metrics::text, state, health, BuildVersion.text());
+                services.cluster(),
+                services.configs(),
+                metrics::text,
+                state,
+                health,
+                services.disks()::lowBytesByDiskSize,
+                BuildVersion.text());
         new DiagnosticsResource(vertx, sources, forwarded).addTo(routes);
         new ClusterStream(vertx, state, isServing).addTo(routes);
         new ConsoleRoutes(vertx).addTo(routes);

@@ -10,6 +10,7 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
+import io.millrace.log.directory.FreeSpace;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -114,6 +115,10 @@ final class BundleCommand implements Callable<Integer> {
             }
             console.println("Wrote " + written + " with all files of " + coverage + ".");
             return ExitCode.OK;
+        } catch (FreeSpace.ExceededException full) {
+            throw CommandFailure.failed(
+                    full.getMessage() + " Nothing was written. Use --output, or run the command on another machine.",
+                    full);
         }
     }
 
@@ -139,6 +144,7 @@ final class BundleCommand implements Callable<Integer> {
         if (response.denied()) {
             throw CommandFailure.failed(String.join(" ", response.problems()));
         }
+        archive.leaveFree(totalBytes -> response.reservedBytes().getLong(Long.toString(totalBytes), 0L));
         String directory = "broker-" + response.broker() + "/";
         for (String name : response.files().fieldNames()) {
             byte[] compressed = Base64.getDecoder().decode(response.files().getString(name));

@@ -24,8 +24,9 @@ final class BundleSource {
      * @param files the contents by name, compressed with gzip and encoded in Base64
      * @param problems what is missing, as sentences
      * @param denied whether the user lacks the permission
+     * @param reservedBytes the free space that the broker needs, by the size of each disk
      */
-    record BrokerFiles(int broker, JsonObject files, List<String> problems, boolean denied) {}
+    record BrokerFiles(int broker, JsonObject files, List<String> problems, boolean denied, JsonObject reservedBytes) {}
 
     private final BrokerHttpClient http;
     private final long timeoutMs;
@@ -66,15 +67,25 @@ final class BundleSource {
             List<String> problems = reply.getJsonObject("missing").stream()
                     .map(file -> "Broker " + broker + " is incomplete: " + file.getKey() + " " + file.getValue() + ".")
                     .toList();
-            return new BrokerFiles(broker, reply.getJsonObject("files"), problems, false);
+            return new BrokerFiles(
+                    broker,
+                    reply.getJsonObject("files"),
+                    problems,
+                    false,
+                    reply.getJsonObject("reserved_bytes", new JsonObject()));
         } catch (CommandFailure failure) {
             return denied
-                    ? new BrokerFiles(broker, new JsonObject(), List.of(failure.message()), true)
+                    ? new BrokerFiles(broker, new JsonObject(), List.of(failure.message()), true, new JsonObject())
                     : none(broker, failure.message());
         }
     }
 
     static BrokerFiles none(int broker, String reason) {
-        return new BrokerFiles(broker, new JsonObject(), List.of("Broker " + broker + " is missing. " + reason), false);
+        return new BrokerFiles(
+                broker,
+                new JsonObject(),
+                List.of("Broker " + broker + " is missing. " + reason),
+                false,
+                new JsonObject());
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.cli.restore;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.log.directory.FreeSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,6 +29,13 @@ public interface Restoration extends AutoCloseable {
     @Override
     void close() throws IOException;
 
+    /** Returns a sentence to append to the message of a failure, or nothing. */
+    static String adviceFor(IOException failure) {
+        return failure instanceof FreeSpace.ExceededException exceeded && exceeded.fitsWithoutReserve()
+                ? " With --allow-low-space the data fits, but a broker on this disk may purge deleted topics, delete expired records and reject producers."
+                : "";
+    }
+
     /** Plans the restore from remote storage without changing anything. Provided by a feature. */
     @FunctionalInterface
     interface FromBucket {
@@ -37,14 +45,14 @@ public interface Restoration extends AutoCloseable {
          * @param cluster the cluster ID; may be empty if remote storage holds only one cluster
          * @throws io.millrace.cli.terminal.CommandFailure with a user-facing message
          */
-        Restoration plan(CommandContext context, BrokerConfig config, String cluster);
+        Restoration plan(CommandContext context, BrokerConfig config, FreeSpace.Reserve reserve, String cluster);
     }
 
     /** Plans the restore from a directory without changing anything. Provided by a feature. */
     @FunctionalInterface
     interface FromDirectory {
         /** Returns the plan, or throws a {@link io.millrace.cli.terminal.CommandFailure} with a user-facing message. */
-        Restoration plan(CommandContext context, BrokerConfig config, Directory source);
+        Restoration plan(CommandContext context, BrokerConfig config, FreeSpace.Reserve reserve, Directory source);
     }
 
     /**

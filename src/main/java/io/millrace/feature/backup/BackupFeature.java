@@ -15,6 +15,7 @@ import io.millrace.feature.backup.cli.DirectoryRestore;
 import io.millrace.feature.backup.cli.ReleaseCommand;
 import io.millrace.feature.backup.restore.ExpiryHold;
 import io.millrace.log.backup.BackupStartup;
+import io.millrace.partition.disk.DiskSpaceMonitor;
 import java.io.IOException;
 
 /** Backups of a running broker or cluster to a directory, and their restore. Stateless. */
@@ -28,7 +29,7 @@ public final class BackupFeature implements Feature {
     public void provideExtensions(Extensions extensions) {
         extensions.provide(
                 Restoration.FromDirectory.class,
-                (context, config, source) -> DirectoryRestore.plan(context, config, source));
+                (context, config, reserve, source) -> DirectoryRestore.plan(context, config, reserve, source));
         extensions.provide(
                 RestoreSubcommand.class, new RestoreSubcommand("release", console -> new ReleaseCommand(console)));
     }
@@ -40,7 +41,7 @@ public final class BackupFeature implements Feature {
 
     @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
-        BackupStartup.prepare(config, clock);
+        BackupStartup.prepare(config, DiskSpaceMonitor.reserveOf(config), clock);
         ExpiryHold.beginAtFirstStart(config, clock);
     }
 

@@ -23,8 +23,9 @@ public final class TieringFeature implements Feature {
     public void provideExtensions(Extensions extensions) {
         extensions.provide(
                 Restoration.FromBucket.class,
-                (context, config, clusterId) -> BrokerRestore.plan(
+                (context, config, reserve, clusterId) -> BrokerRestore.plan(
                         config,
+                        reserve,
                         System.getenv(),
                         clusterId,
                         context.extensions().get().all(Correction.ForTopic.class),

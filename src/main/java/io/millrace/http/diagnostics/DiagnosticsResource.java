@@ -65,12 +65,16 @@ public final class DiagnosticsResource {
             Supplier<Future<String>> metrics,
             Supplier<ClusterStream.ClusterState> status,
             Supplier<List<HealthCheck>> health,
+            Supplier<Map<Long, Long>> lowBytesByDiskSize,
             String version) {}
 
     public record DiagnosticFiles(
             int broker,
             Map<String, String> files,
-            @Doc("Why each of the other files is missing") Map<String, String> missing) {}
+            @Doc("Why each of the other files is missing") Map<String, String> missing,
+
+            @Doc("The free space that a bundle must leave on each disk of the broker, by the disk's size in bytes")
+            Map<String, Long> reservedBytes) {}
 
     private final Sources sources;
     private final ForwardedRequests forwarded;
@@ -152,7 +156,9 @@ public final class DiagnosticsResource {
                 missing.put(name, "was not ready within " + timeoutMs + " ms");
             }
         });
-        return ApiReply.ok(new DiagnosticFiles(forwarded.nodeId(), collected, missing));
+        Map<String, Long> reservedBytes = new HashMap<>();
+        sources.lowBytesByDiskSize().get().forEach((size, bytes) -> reservedBytes.put(size.toString(), bytes));
+        return ApiReply.ok(new DiagnosticFiles(forwarded.nodeId(), collected, missing, reservedBytes));
     }
 
     private JsonObject status() {

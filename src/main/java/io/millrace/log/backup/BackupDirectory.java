@@ -10,6 +10,7 @@ import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PortableFiles;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.log.directory.DirectoryScan;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
@@ -66,6 +67,7 @@ public final class BackupDirectory implements AutoCloseable {
     private final Path staging;
     private final @Nullable FileChannel lock;
     private final boolean createdRoot;
+    private FreeSpace.Reserve reserve = FreeSpace.Reserve.NONE;
 
     private BackupDirectory(Path root, boolean shared, boolean createdRoot) throws IOException {
         this.root = root;
@@ -153,6 +155,15 @@ public final class BackupDirectory implements AutoCloseable {
 
     public Path root() {
         return root;
+    }
+
+    /** Sets the free space that later writes must leave. */
+    public void leaveFree(FreeSpace.Reserve reserve) {
+        this.reserve = reserve;
+    }
+
+    public FreeSpace space() throws IOException {
+        return FreeSpace.of(root, reserve, "the backup in " + root);
     }
 
     /** Returns whether other users may read the backup, as on a file system that takes permissions from its mount options. */
@@ -294,7 +305,7 @@ public final class BackupDirectory implements AutoCloseable {
     /** Like {@link #stage}, with the first bytes of another file, which may be the staged one. */
     public Path stageCopy(String name, Path from, long sizeBytes) throws IOException {
         Path draft = stage(name + ".copy");
-        SharedFiles.copyPrefix(from, sizeBytes, draft);
+        SharedFiles.copyPrefix(from, sizeBytes, draft, space());
         return stageAs(name, draft);
     }
 
@@ -370,7 +381,7 @@ public final class BackupDirectory implements AutoCloseable {
             return;
         }
         if (SharedFiles.isShared(file)) {
-            SharedFiles.unshare(file, sizeBytes, scratch());
+            SharedFiles.unshare(file, sizeBytes, scratch(), space());
             return;
         }
         try (FileChannel channel = FileChannel.open(file, WRITE)) {
@@ -385,11 +396,19 @@ public final class BackupDirectory implements AutoCloseable {
 
     /** Makes the backup an ordinary data directory, which shares no file and which no backup updates. */
     void release() throws IOException {
+        List<Path> shared = new ArrayList<>();
         for (Manifest.Entry entry : installed()) {
             Path file = resolve(root, entry.name());
             if (Files.exists(file) && SharedFiles.isShared(file)) {
-                SharedFiles.unshare(file, Files.size(file), scratch());
+                shared.add(file);
             }
+        }
+        FreeSpace space = space();
+        space.require(shared.stream()
+                .mapToLong(file -> FreeSpace.inBlocks(file.toFile().length()))
+                .sum());
+        for (Path file : shared) {
+            SharedFiles.unshare(file, Files.size(file), scratch(), space);
         }
         Files.createFile(root.resolve(STARTED));
         FileReplacement.fsync(root);

@@ -1,6 +1,6 @@
 package io.millrace.log.backup;
 
-import io.millrace.common.file.FileReplacement;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ public final class BackupLocations {
     /** Returns the closest matching directory that really contains a path, which need not exist. */
     private static Optional<Path> above(Path path, Predicate<Path> matches) throws IOException {
         Path absolute = path.toAbsolutePath().normalize();
-        Path existing = closestExisting(absolute);
+        Path existing = FreeSpace.closestExisting(absolute);
         Path real = existing.toRealPath().resolve(existing.relativize(absolute));
         for (Path parent = real.getParent(); parent != null; parent = parent.getParent()) {
             if (matches.test(parent)) {
@@ -57,14 +57,5 @@ public final class BackupLocations {
             }
         }
         return Optional.empty();
-    }
-
-    /** Returns an absolute path if it exists, and otherwise its closest ancestor that does. */
-    public static Path closestExisting(Path path) {
-        Path existing = path;
-        while (!Files.exists(existing) && existing.getParent() != null) {
-            existing = FileReplacement.directoryOf(existing);
-        }
-        return existing;
     }
 }

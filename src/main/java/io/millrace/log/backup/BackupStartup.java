@@ -7,12 +7,12 @@ import io.millrace.common.config.Listener;
 import io.millrace.common.text.Amounts;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryScan;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -68,10 +68,10 @@ public final class BackupStartup {
      *
      * @throws IOException with a user-facing message, if it is corrupt
      */
-    public static void prepare(BrokerConfig config, Clock clock) throws IOException {
+    public static void prepare(BrokerConfig config, FreeSpace.Reserve reserve, Clock clock) throws IOException {
         for (Path root : config.logDirs()) {
             if (BackupDirectory.isBackup(root)) {
-                open(root, config, clock);
+                open(root, config, reserve, clock);
             } else {
                 BackupDirectory.completeRelease(root);
             }
@@ -100,8 +100,10 @@ public final class BackupStartup {
         }
     }
 
-    private static void open(Path root, BrokerConfig config, Clock clock) throws IOException {
+    private static void open(Path root, BrokerConfig config, FreeSpace.Reserve reserve, Clock clock)
+            throws IOException {
         try (BackupDirectory backup = BackupDirectory.openExclusively(root)) {
+            backup.leaveFree(reserve);
             backup.requireOwnDirectories();
             boolean takesOverBucket = Files.notExists(root.resolve(OriginalBucket.FILE_NAME));
             // By now, --listen may have renewed its certificate for this machine.
@@ -130,9 +132,8 @@ public final class BackupStartup {
     private static void keepState(BackupDirectory backup, Manifest manifest, Predicate<String> verified)
             throws IOException {
         Path root = backup.root();
-        FileStore disk = Files.getFileStore(root);
-        if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < manifest.sizeBytes()) {
-            throw new BackupException(root + " is a backup, and its disk has no space for the broker's copy of "
+        if (backup.space().availableBytes() < manifest.sizeBytes()) {
+            throw new BackupException(root + " is a backup, and its disk has too little space for the broker's copy of "
                     + Amounts.bytes(manifest.sizeBytes())
                     + ". Restore it to another disk with 'millrace restore --from'.");
         }

@@ -2,6 +2,7 @@ package io.millrace.log.backup;
 
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.OwnerOnly;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import java.io.IOException;
@@ -81,16 +82,19 @@ public record OlderStates(BackupDirectory backup) {
         Path manifests = draft.resolve(BackupDirectory.STATE);
         BackupDirectory.createPrivately(backup.root(), manifests);
         Set<Path> directories = new HashSet<>(List.of(draft));
+        FreeSpace space = backup.space();
+        long remainingBytes = manifest.sizeBytes();
         for (Manifest.Entry entry : manifest.files()) {
             Path file = backup.locate(entry.name());
             if (Files.exists(file)) { // Otherwise it has been deleted to be repaired, and this state lacks it.
                 Path link = draft.resolve(entry.name());
                 BackupDirectory.createPrivately(draft, FileReplacement.directoryOf(link));
-                share(file, link);
+                share(file, link, space, remainingBytes);
                 for (Path parent = link; directories.add(FileReplacement.directoryOf(parent)); ) {
                     parent = FileReplacement.directoryOf(parent);
                 }
             }
+            remainingBytes -= entry.sizeBytes();
         }
         Files.createFile(manifests.resolve(BackupDirectory.LOCK));
         manifest.write(manifests.resolve(BackupDirectory.MANIFEST));
@@ -101,11 +105,13 @@ public record OlderStates(BackupDirectory backup) {
         FileReplacement.fsync(backup.root());
     }
 
-    private static void share(Path file, Path link) throws IOException {
+    /** Where one link fails, the remaining files will be copied too. */
+    private static void share(Path file, Path link, FreeSpace space, long remainingBytes) throws IOException {
         try {
             Files.createLink(link, file.toRealPath());
         } catch (UnsupportedOperationException | FileSystemException noLinks) {
-            SharedFiles.copyPrefix(file, Files.size(file), Files.createFile(link, OwnerOnly.file(link)));
+            space.require(remainingBytes);
+            SharedFiles.copyPrefix(file, Files.size(file), Files.createFile(link, OwnerOnly.file(link)), space);
         }
     }
 

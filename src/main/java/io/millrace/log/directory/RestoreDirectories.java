@@ -1,7 +1,6 @@
 package io.millrace.log.directory;
 
 import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.PartitionMetadataFile;
@@ -38,8 +37,6 @@ public final class RestoreDirectories implements AutoCloseable {
     /** The locked marker of each directory that this restore has begun and not ended. */
     private final Map<Path, FileChannel> markers = new HashMap<>();
 
-    private int logs;
-
     public RestoreDirectories(List<Path> paths) {
         this.paths = List.copyOf(paths);
     }
@@ -72,6 +69,11 @@ public final class RestoreDirectories implements AutoCloseable {
                         + " directory to start without the restored data.");
             }
         }
+    }
+
+    /** Returns the space that {@link #begin} will free in a directory. */
+    static long unfinishedBytes(Path path) throws IOException {
+        return Files.exists(path.resolve(UNFINISHED)) ? FreeSpace.occupiedBytes(path) : 0;
     }
 
     private static boolean isEmpty(Path path) throws IOException {
@@ -139,10 +141,9 @@ public final class RestoreDirectories implements AutoCloseable {
         }
     }
 
-    /** Creates a partition directory to receive segments, choosing the log directory round-robin. */
-    public Path add(TopicPartition partition, TopicId topicId) throws IOException {
-        Path directory = Files.createDirectories(
-                paths.get(logs++ % paths.size()).resolve(partition.topic() + "-" + partition.partition()));
+    /** Creates a partition directory to receive segments. */
+    public Path add(RestoreLayout layout, String name, TopicId topicId) throws IOException {
+        Path directory = Files.createDirectories(layout.homeOf(name).resolve(name));
         PartitionMetadataFile.write(directory, topicId);
         return directory;
     }

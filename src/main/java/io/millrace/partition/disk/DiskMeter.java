@@ -6,12 +6,8 @@ import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,27 +90,6 @@ final class DiskMeter {
                 .filter(wal -> directories.contains(wal.directory()))
                 .mapToLong(WriteAheadLog::sizeBytes)
                 .sum();
-    }
-
-    /** Returns the space that a file or a directory tree takes, with indexes and snapshots. Files may be deleted meanwhile. */
-    static long occupiedBytes(Path path) throws IOException {
-        long[] sumBytes = {0};
-        Files.walkFileTree(path, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                sumBytes[0] += DiskSpacePolicy.inBlocks(attributes.size());
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failed) {
-                if (!(failed instanceof NoSuchFileException)) {
-                    log.debug("Cannot read the size of {}", file, failed);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return sumBytes[0];
     }
 
     private static Object fileSystemOf(Path directory) {

@@ -4,8 +4,10 @@ import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.ClusterImage;
@@ -141,6 +143,13 @@ public final class DiskSpaceMonitor implements MetricsSource {
         return disks.stream()
                 .collect(Collectors.toMap(
                         DiskUsage::totalBytes, disk -> policyOf(disk, 0).lowBytes(), Math::max));
+    }
+
+    /** Returns the free space at which no broker with this config is low on space, however much of the disk it uses. */
+    public static FreeSpace.Reserve reserveOf(BrokerConfig config) {
+        return totalBytes -> DiskSpacePolicy.of(
+                        new DiskUsage(List.of(), totalBytes, totalBytes, 0), config.diskMinFreeBytes(), 0)
+                .lowBytes();
     }
 
     /** Sets the only listener, which runs after each check. */

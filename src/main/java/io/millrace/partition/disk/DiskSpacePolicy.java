@@ -1,6 +1,7 @@
 package io.millrace.partition.disk;
 
 import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.log.directory.FreeSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +24,6 @@ import java.util.PriorityQueue;
  * <p>The last resort is {@code DiskSpaceReserve}, for a write that has failed although it would free space.
  */
 record DiskSpacePolicy(long lowBytes, long purgeBytes, long holdBytes, long minFreeBytes) {
-    private static final long BLOCK_BYTES = 4 << 10;
     private static final long MAX_DEFAULT_MIN_FREE_BYTES = 1L << 30;
     private static final long MAX_HOLD_BYTES = 2L << 30;
     private static final long MAX_MARGIN_BYTES = 4L << 30;
@@ -104,13 +104,8 @@ record DiskSpacePolicy(long lowBytes, long purgeBytes, long holdBytes, long minF
         return new Plan<>(purge, giveUpBefore, freedBytes);
     }
 
-    /** Returns the space that a file takes. */
-    static long inBlocks(long sizeBytes) {
-        return (sizeBytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
-    }
-
     /** Each of the two indexes takes at least one block. */
     private static long occupiedBy(OffsetRange segment) {
-        return inBlocks(segment.sizeBytes()) + 2 * BLOCK_BYTES;
+        return FreeSpace.inBlocks(segment.sizeBytes()) + 2 * FreeSpace.BLOCK_BYTES;
     }
 }

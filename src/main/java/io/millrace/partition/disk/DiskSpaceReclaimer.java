@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterView;
@@ -264,7 +265,7 @@ public final class DiskSpaceReclaimer {
             }
         }
         for (Path queued : logs.pendingDeletions()) {
-            bytes += disk.contains(queued) ? DiskMeter.occupiedBytes(queued) : 0;
+            bytes += disk.contains(queued) ? FreeSpace.occupiedBytes(queued) : 0;
         }
         return bytes;
     }
@@ -290,7 +291,7 @@ public final class DiskSpaceReclaimer {
     private long occupiedBy(KeptLogs.Entry kept) throws IOException {
         Long bytes = keptBytes.get(kept);
         if (bytes == null) {
-            bytes = DiskMeter.occupiedBytes(kept.directory());
+            bytes = FreeSpace.occupiedBytes(kept.directory());
             keptBytes.put(kept, bytes);
         }
         return bytes;

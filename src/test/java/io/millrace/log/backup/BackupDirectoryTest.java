@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.log.LogFixture;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.testkit.ForwardingPath;
 import io.millrace.testkit.ForwardingProvider;
@@ -285,7 +286,7 @@ class BackupDirectoryTest {
 
     private static void prepare(BrokerConfig config) throws IOException {
         BackupStartup.check(config);
-        BackupStartup.prepare(config, SystemClock.INSTANCE);
+        BackupStartup.prepare(config, FreeSpace.Reserve.NONE, SystemClock.INSTANCE);
     }
 
     /** Returns the files that a broker would find. */

@@ -18,6 +18,7 @@ import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.BackupOrigin;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.OlderStates;
+import io.millrace.log.directory.FreeSpace;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ public final class BackupCommand implements Callable<Integer> {
                 }
             }
             return ExitCode.OK;
-        } catch (BackupException rejected) {
+        } catch (BackupException | FreeSpace.ExceededException rejected) {
             throw CommandFailure.failed(String.valueOf(rejected.getMessage()), rejected);
         } catch (IOException failed) {
             throw CommandFailure.failed(

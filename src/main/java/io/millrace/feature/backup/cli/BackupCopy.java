@@ -6,7 +6,6 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PrimaryLogDirectory;
-import io.millrace.common.text.Amounts;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.feature.backup.restore.Placement;
 import io.millrace.log.backup.BackupDirectory;
@@ -16,19 +15,19 @@ import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.log.directory.RestoreLayout;
 import io.millrace.log.file.CheckpointFile;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.MetadataBackupCodec;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +47,11 @@ final class BackupCopy {
     private final Manifest manifest;
     private final List<Path> logDirs;
     private final RestoreDirectories directories;
-
-    /** The log directory of each log, by its name. */
-    private final Map<String, Path> homes = new HashMap<>();
+    private final RestoreLayout layout;
 
     /** Checks the directories, and spreads the logs over them by free space. Changes nothing. */
-    BackupCopy(BackupDirectory backup, Manifest manifest, List<Path> logDirs) throws IOException {
+    BackupCopy(BackupDirectory backup, Manifest manifest, List<Path> logDirs, FreeSpace.Reserve reserve)
+            throws IOException {
         this.backup = backup;
         this.manifest = manifest;
         this.logDirs =
@@ -68,41 +66,17 @@ final class BackupCopy {
             }
         }
         directories.requireEmpty();
-        spread();
-    }
-
-    private void spread() throws IOException {
-        Map<String, Long> logBytes = new HashMap<>();
-        manifest.files().stream()
-                .filter(entry -> BackupDirectory.isSegment(Path.of(entry.name())))
-                .forEach(entry -> logBytes.merge(topLevelName(entry), entry.sizeBytes(), Long::sum));
-        Map<Path, FileStore> disks = new HashMap<>();
-        Map<FileStore, Long> freeBytes = new HashMap<>();
-        for (Path directory : logDirs) {
-            FileStore disk = Files.getFileStore(BackupLocations.closestExisting(directory));
-            disks.put(directory, disk);
-            freeBytes.put(disk, disk.getTotalSpace() > 0 ? disk.getUsableSpace() : Long.MAX_VALUE);
+        Map<String, List<Long>> logs = new HashMap<>();
+        long otherBytes = 0;
+        for (Manifest.Entry entry : manifest.files()) {
+            if (BackupDirectory.isSegment(Path.of(entry.name()))) {
+                logs.computeIfAbsent(topLevelName(entry), name -> new ArrayList<>())
+                        .add(entry.sizeBytes());
+            } else {
+                otherBytes += FreeSpace.inBlocks(entry.sizeBytes());
+            }
         }
-        long otherBytes = manifest.sizeBytes()
-                - logBytes.values().stream().mapToLong(Long::longValue).sum();
-        freeBytes.merge(disks.get(logDirs.get(0)), -otherBytes, Long::sum);
-        List<String> largestFirst = new ArrayList<>(logBytes.keySet());
-        largestFirst.sort(Comparator.comparingLong((String name) -> -logBytes.getOrDefault(name, 0L)));
-        for (String name : largestFirst) {
-            Path home = logDirs.stream()
-                    .max(Comparator.comparing(directory -> freeBytes.getOrDefault(disks.get(directory), 0L)))
-                    .orElseThrow();
-            homes.put(name, home);
-            freeBytes.merge(disks.get(home), -logBytes.getOrDefault(name, 0L), Long::sum);
-        }
-        long lackingBytes = freeBytes.values().stream()
-                .mapToLong(free -> Math.max(0, -free))
-                .sum();
-        if (lackingBytes > 0) {
-            throw new BackupException("Not enough disk space in " + logDirs + ": the backup has "
-                    + Amounts.bytes(manifest.sizeBytes()) + ", of which " + Amounts.bytes(lackingBytes)
-                    + " do not fit. Free up space, or set log.dirs to larger disks.");
-        }
+        this.layout = new RestoreLayout(this.logDirs, logs, otherBytes, reserve);
     }
 
     private static String topLevelName(Manifest.Entry entry) {
@@ -112,8 +86,8 @@ final class BackupCopy {
     /** Writes the directories of a broker that has this metadata. */
     void run(ClusterState metadata, int nodeId, Progress progress) throws IOException {
         directories.requireEmpty(); // The prompt may have been open for a while.
-        List<Path> existing =
-                logDirs.stream().map(BackupLocations::closestExisting).toList();
+        layout.requireSpace();
+        List<Path> existing = logDirs.stream().map(FreeSpace::closestExisting).toList();
         try {
             directories.begin();
             for (Manifest.Entry entry : manifest.files()) {
@@ -161,16 +135,15 @@ final class BackupCopy {
         if (NOT_COPIED.contains(entry.name())) {
             return List.of();
         }
-        return IN_EVERY_DIRECTORY.contains(entry.name())
-                ? logDirs
-                : List.of(homes.getOrDefault(topLevelName(entry), logDirs.get(0)));
+        return IN_EVERY_DIRECTORY.contains(entry.name()) ? logDirs : List.of(layout.homeOf(topLevelName(entry)));
     }
 
     private void copy(Manifest.Entry entry, Path home) throws IOException {
         Path source = backup.locate(entry.name());
         Path file = home.resolve(entry.name());
         BackupDirectory.createPrivately(home, FileReplacement.directoryOf(file));
-        SharedFiles.copyPrefix(source, entry.sizeBytes(), Files.createFile(file, OwnerOnly.file(file)));
+        SharedFiles.copyPrefix(
+                source, entry.sizeBytes(), Files.createFile(file, OwnerOnly.file(file)), layout.spaceOf(home));
         if ((int) Verification.checksum(file, 0, entry.sizeBytes()).getValue() != entry.crc()) {
             throw new BackupException("The copy of " + source
                     + " does not match its checksum. Check both disks, and run the command again.");

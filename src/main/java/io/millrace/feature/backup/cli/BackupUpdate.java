@@ -12,9 +12,9 @@ import io.millrace.log.backup.OlderStates;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.record.BatchStreamCheck;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,9 +36,10 @@ final class BackupUpdate implements AutoCloseable {
     /** @param prefix the copy that the file begins with, whose checksum {@code crc} continues */
     private record Transfer(SnapshotListing.File wanted, ReadAhead.Range range, Optional<Copy> prefix, CRC32C crc) {}
 
+    private static final int MANIFEST_BYTES_PER_FILE = 256;
+
     private final BackupDirectory backup;
     private final Optional<Manifest> previous;
-    private final FileStore disk;
     private final DurableAppender appender;
     private final Map<String, Copy> copies = new HashMap<>();
     private final boolean retainsPrevious;
@@ -52,8 +53,7 @@ final class BackupUpdate implements AutoCloseable {
     BackupUpdate(BackupDirectory backup, boolean retainsPrevious) throws IOException {
         this.backup = backup;
         this.previous = backup.manifest();
-        this.disk = Files.getFileStore(backup.root());
-        this.appender = new DurableAppender(disk);
+        this.appender = new DurableAppender(backup.space().disk());
         this.retainsPrevious = retainsPrevious;
     }
 
@@ -81,13 +81,16 @@ final class BackupUpdate implements AutoCloseable {
         if (previous.isPresent()) {
             requireContinuation(previous.get(), listing);
         }
+        backup.leaveFree(totalBytes -> listing.disks().stream()
+                .filter(other -> other.totalBytes() == totalBytes)
+                .mapToLong(SnapshotListing.Disk::reservedBytes)
+                .sum());
         if (!begun) {
             begin();
         }
         backup.requireDistinct(
                 Stream.concat(copies.keySet().stream(), listing.files().stream().map(SnapshotListing.File::name))
                         .toList());
-        requireSpace(listing, listing.files().stream().mapToLong(this::growthOf).sum());
         Progress progress = new Progress(
                 "Backed up",
                 listing.files().stream()
@@ -109,12 +112,14 @@ final class BackupUpdate implements AutoCloseable {
                 progress.add(transfer.range().start());
             }
         }
+        FreeSpace space = backup.space();
+        space.require(bytesToWrite(transfers, listed.length));
         Corruption corruption = new Corruption(backup, previous, listing);
         List<ReadAhead.Range> ranges = transfers.stream().map(Transfer::range).toList();
         try (ReadAhead parts = new ReadAhead(snapshot, ranges)) {
             for (Transfer transfer : transfers) {
                 listed[transfer.range().file()] = update(transfer, parts, corruption, (bytes, sizeBytes) -> {
-                    requireSpace(listing, sizeBytes);
+                    space.require(sizeBytes);
                     copiedBytes += sizeBytes;
                     progress.add(sizeBytes);
                 });
@@ -160,42 +165,31 @@ final class BackupUpdate implements AutoCloseable {
             warnings.add(
                     backup.root() + " had no earlier backup. If you expected one, check that its disk is mounted.");
         }
-        if (!sameDisks(listing).isEmpty()) {
+        long totalBytes = backup.space().disk().getTotalSpace();
+        if (listing.disks().stream().anyMatch(other -> other.totalBytes() == totalBytes)) {
             warnings.add(backup.root()
                     + " seems to be on a disk of the broker, so the backup would not survive that disk's failure.");
         }
         return warnings;
     }
 
-    /** A disk with the size of one of the broker's may be that disk, which a path cannot tell across containers. */
-    private List<SnapshotListing.Disk> sameDisks(SnapshotListing listing) throws IOException {
-        long totalBytes = disk.getTotalSpace();
-        return listing.disks().stream()
-                .filter(other -> other.totalBytes() == totalBytes)
-                .toList();
-    }
-
-    private long growthOf(SnapshotListing.File file) {
-        Copy copy = copies.get(file.name());
-        return Math.max(0, file.sizeBytes() - (copy == null ? 0 : copy.entry().sizeBytes()));
-    }
-
-    private void requireSpace(SnapshotListing listing, long bytes) throws IOException {
-        long totalBytes = disk.getTotalSpace();
-        long usableBytes = disk.getUsableSpace();
-        long reservedBytes = sameDisks(listing).stream()
-                .mapToLong(SnapshotListing.Disk::reservedBytes)
-                .sum();
-        if (totalBytes > 0 && usableBytes - reservedBytes < bytes) {
-            throw new BackupException(
-                    "Not enough disk space for the backup in " + backup.root() + ": it needs at least another "
-                            + Amounts.bytes(bytes) + ", and " + Amounts.bytes(usableBytes) + " are free"
-                            + (reservedBytes > 0
-                                    ? ", of which it leaves " + Amounts.bytes(reservedBytes)
-                                            + " because the broker seems to use this disk"
-                                    : "")
-                            + ". Free up space, or choose another disk.");
+    /** Nothing is freed before the commit, because the previous backup must stay complete until then. */
+    private static long bytesToWrite(List<Transfer> transfers, int files) throws IOException {
+        long bytes = (long) files * MANIFEST_BYTES_PER_FILE;
+        for (Transfer transfer : transfers) {
+            Optional<Copy> prefix = transfer.prefix();
+            boolean continues = prefix.isPresent() && !mustUnshare(prefix.get(), transfer.wanted());
+            bytes += FreeSpace.inBlocks(transfer.wanted().sizeBytes())
+                    - (continues ? FreeSpace.inBlocks(transfer.range().start()) : 0);
         }
+        return bytes;
+    }
+
+    /** A file that an older state or a broker shares must not change its size. */
+    private static boolean mustUnshare(Copy copy, SnapshotListing.File wanted) throws IOException {
+        return Math.max(wanted.sizeBytes(), Files.size(copy.file()))
+                        > copy.entry().sizeBytes()
+                && SharedFiles.isShared(copy.file());
     }
 
     private static Transfer plan(RemoteSnapshot snapshot, int index, @Nullable Copy copy)
@@ -234,7 +228,7 @@ final class BackupUpdate implements AutoCloseable {
     /** Returns a file that has just the copy's bytes. If it is to grow, no older state or broker shares it. */
     private Path prepareAppend(Copy copy, SnapshotListing.File wanted) throws IOException {
         long sizeBytes = copy.entry().sizeBytes();
-        if (wanted.sizeBytes() > sizeBytes && SharedFiles.isShared(copy.file())) {
+        if (mustUnshare(copy, wanted)) {
             return backup.stageCopy(wanted.name(), copy.file(), sizeBytes);
         }
         backup.truncate(copy.file(), sizeBytes);

@@ -84,6 +84,7 @@ final class Corruption {
                 .findFirst();
         OptionalLong next = nextBaseOffset(name, baseOffset);
         long endOffset = next.orElse(log.map(Manifest.LogProgress::endOffset).orElse(Long.MAX_VALUE));
+        backup.space().require(segment.sizeBytes());
         Path draft = backup.stage(segment.name() + "." + REPAIRED);
         List<SegmentRepair.Gap> gaps = SegmentRepair.run(
                 new SegmentRepair.Batches(copy, segment.sizeBytes()),

@@ -19,6 +19,7 @@ import io.millrace.log.backup.OlderStates;
 import io.millrace.log.backup.OriginalBucket;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.Verification;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
@@ -48,13 +49,17 @@ public final class DirectoryRestore implements Restoration {
     private final List<String> plan = new ArrayList<>();
 
     private DirectoryRestore(
-            CommandContext context, BrokerConfig config, BackupDirectory backup, Restoration.Directory source)
+            CommandContext context,
+            BrokerConfig config,
+            FreeSpace.Reserve reserve,
+            BackupDirectory backup,
+            Restoration.Directory source)
             throws IOException {
         this.context = context;
         this.config = config;
         this.backup = backup;
         this.manifest = backup.requireManifest();
-        this.copy = new BackupCopy(backup, manifest, config.logDirs());
+        this.copy = new BackupCopy(backup, manifest, config.logDirs(), reserve);
         OriginalBucket.requireConfigured(backup, config);
         Verification verified = Verification.of(backup, name -> true, context.clock(), context.console()::printErr);
         if (!verified.defects().isEmpty()) {
@@ -73,11 +78,12 @@ public final class DirectoryRestore implements Restoration {
     }
 
     /** Verifies the backup, and changes nothing. */
-    public static Restoration plan(CommandContext context, BrokerConfig config, Restoration.Directory source) {
+    public static Restoration plan(
+            CommandContext context, BrokerConfig config, FreeSpace.Reserve reserve, Restoration.Directory source) {
         try {
             BackupDirectory backup = open(source.path().toAbsolutePath().normalize(), source.asOf(), context);
             try {
-                return new DirectoryRestore(context, config, backup, source);
+                return new DirectoryRestore(context, config, reserve, backup, source);
             } catch (IOException | RuntimeException failed) {
                 backup.close();
                 throw failed;
@@ -243,7 +249,7 @@ public final class DirectoryRestore implements Restoration {
                             : Placement.onCluster(original, brokers, config),
                     config.nodeId(),
                     new Progress("Copied", manifest.sizeBytes(), context.clock(), context.console()::printErr));
-        } catch (BackupException | AccessDeniedException failed) {
+        } catch (BackupException | FreeSpace.ExceededException | AccessDeniedException failed) {
             throw failure(failed);
         } catch (IOException failed) {
             throw CommandFailure.failed(
@@ -260,7 +266,7 @@ public final class DirectoryRestore implements Restoration {
                 "Nothing was restored: " + EmbeddedMessage.asSentence(FileErrorMessages.describe(failed))
                         + (failed instanceof AccessDeniedException
                                 ? " Run the command as a user who can read the backup and write the data directory, such as root."
-                                : ""),
+                                : Restoration.adviceFor(failed)),
                 failed);
     }
 

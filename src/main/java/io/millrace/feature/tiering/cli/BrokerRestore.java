@@ -14,7 +14,9 @@ import io.millrace.feature.tiering.restore.RestorePlan.Source;
 import io.millrace.feature.tiering.restore.StoredCluster;
 import io.millrace.feature.tiering.runtime.ClaimFiles;
 import io.millrace.log.backup.BackupLocations;
+import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.log.directory.RestoreLayout;
 import io.millrace.metadata.ScheduleTopics;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,22 +31,26 @@ public final class BrokerRestore implements Restoration {
     private final BrokerConfig config;
     private final StoredCluster cluster;
     private final RestorePlan restorePlan;
+    private final RestoreLayout layout;
     private final List<Correction.ForTopic> corrections;
 
     private BrokerRestore(
             BrokerConfig config,
             StoredCluster cluster,
             RestorePlan restorePlan,
+            RestoreLayout layout,
             List<Correction.ForTopic> corrections) {
         this.corrections = corrections;
         this.config = config;
         this.cluster = cluster;
         this.restorePlan = restorePlan;
+        this.layout = layout;
     }
 
     /** Determines what remote storage holds for the configured broker. */
     public static BrokerRestore plan(
             BrokerConfig config,
+            FreeSpace.Reserve reserve,
             Map<String, String> environment,
             String id,
             List<Correction.ForTopic> corrections,
@@ -59,7 +65,8 @@ public final class BrokerRestore implements Restoration {
                 BackupLocations.requireNoBackup(directory);
             }
             new RestoreDirectories(config.logDirs()).requireEmpty();
-            return new BrokerRestore(config, cluster, cluster.plan(id, config.nodeId()), corrections);
+            RestorePlan plan = cluster.plan(id, config.nodeId());
+            return new BrokerRestore(config, cluster, plan, plan.layOut(config.logDirs(), reserve), corrections);
         } catch (IOException refused) {
             cluster.close();
             throw failure(refused);
@@ -75,7 +82,9 @@ public final class BrokerRestore implements Restoration {
     }
 
     private static CommandFailure failure(IOException refused) {
-        return CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(refused)), refused);
+        return CommandFailure.failed(
+                EmbeddedMessage.asSentence(FileErrorMessages.describe(refused)) + Restoration.adviceFor(refused),
+                refused);
     }
 
     @Override
@@ -131,7 +140,7 @@ public final class BrokerRestore implements Restoration {
     @Override
     public List<String> execute(boolean allowMissing) {
         try {
-            List<String> defects = cluster.restore(restorePlan, config.logDirs(), corrections, allowMissing);
+            List<String> defects = cluster.restore(restorePlan, layout, corrections, allowMissing);
             List<String> result = defects.isEmpty() && restorePlan.missing().isEmpty()
                     ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
                             + " on the disk, and the presence and size of every segment of " + count(Source.STORE)

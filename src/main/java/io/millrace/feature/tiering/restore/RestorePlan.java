@@ -3,7 +3,12 @@ package io.millrace.feature.tiering.restore;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.log.directory.FreeSpace;
+import io.millrace.log.directory.RestoreLayout;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.log.MetadataBackupCodec;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +52,19 @@ public record RestorePlan(
     }
 
     /** The plan for one replica on the broker. */
-    public record ReplicaPlan(TopicPartition partition, TopicId topicId, Source source, Optional<Backup> backup) {}
+    public record ReplicaPlan(TopicPartition partition, TopicId topicId, Source source, Optional<Backup> backup) {
+        String directoryName() {
+            return partition.topic() + "-" + partition.partition();
+        }
+    }
+
+    /** Chooses the directory of each log, and fails unless all fit. */
+    public RestoreLayout layOut(List<Path> logDirs, FreeSpace.Reserve reserve) throws IOException {
+        Map<String, List<Long>> sizes = new HashMap<>();
+        logs.forEach(log -> sizes.put(
+                log.directoryName(), List.of(log.backup().map(Backup::sizeBytes).orElse(0L))));
+        return new RestoreLayout(logDirs, sizes, MetadataBackupCodec.toBytes(state).length, reserve);
+    }
 
     /** Returns the names of the topics whose most preferred source, across their partitions, is the given one. */
     public List<String> topics(Source wanted) {

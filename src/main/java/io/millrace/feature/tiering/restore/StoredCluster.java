@@ -11,6 +11,7 @@ import io.millrace.feature.tiering.runtime.ClaimFiles;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.log.directory.RestoreLayout;
 import io.millrace.metadata.log.MetadataBackupCodec;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -95,16 +96,18 @@ public final class StoredCluster implements AutoCloseable {
      * @return a line for each such log
      */
     public List<String> restore(
-            RestorePlan restorePlan, List<Path> logDirs, List<Correction.ForTopic> provided, boolean allowDefects)
+            RestorePlan restorePlan, RestoreLayout layout, List<Correction.ForTopic> provided, boolean allowDefects)
             throws IOException {
         Corrections corrections = new Corrections(restorePlan, provided);
         corrections.requireComplete();
+        List<Path> logDirs = layout.logDirs();
         try (RestoreDirectories directories = new RestoreDirectories(logDirs)) {
             directories.requireEmpty();
+            layout.requireSpace();
             directories.begin();
             Map<PartitionId, RestoredLog> logs = new HashMap<>();
             for (ReplicaPlan plan : restorePlan.logs()) {
-                Path directory = directories.add(plan.partition(), plan.topicId());
+                Path directory = directories.add(layout, plan.directoryName(), plan.topicId());
                 plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
             }
             backups.orElseThrow().download(logs);

@@ -311,8 +311,8 @@ class RestoreChecksTest {
         Extensions extensions = new Extensions();
         extensions.provide(
                 Restoration.FromBucket.class,
-                (context, loaded, cluster) ->
-                        BrokerRestore.plan(loaded, Map.of(), clusterId, List.of(), context.clock()));
+                (context, loaded, reserve, cluster) ->
+                        BrokerRestore.plan(loaded, reserve, Map.of(), clusterId, List.of(), context.clock()));
         return new CommandRunner(
                         new CommandContext(console.console(), SystemClock.INSTANCE, request -> ofNode, Extensions::new),
                         request -> {
