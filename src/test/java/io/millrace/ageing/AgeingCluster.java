@@ -93,7 +93,6 @@ final class AgeingCluster implements AutoCloseable {
         this.clock = clock;
         SETTINGS.lines().map(line -> line.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
         settings.put(KEYSTORE, keystore.toString());
-        settings.put("min.insync.replicas", size > 1 ? "2" : "1");
         brokers = new FatJarCluster(
                 home, Collections.nCopies(size, NodePlace.LOOPBACK.withEnvironment(ResourceUse.ENVIRONMENT)), settings);
         List<String> agent = AgeingAgent.options(clock.shift().file(), size);

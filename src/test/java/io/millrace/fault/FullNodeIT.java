@@ -37,7 +37,7 @@ class FullNodeIT {
     @Test
     void theOtherNodesLeadWhatItLedAndEveryPartitionCanBeWritten() throws Exception {
         List<SmallDisk> disks = new ArrayList<>();
-        try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of("min.insync.replicas", "2"))) {
+        try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of())) {
             for (int node = 1; node <= 3; node++) {
                 SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("disk-" + node)), 64);
                 disks.add(disk);
@@ -76,7 +76,7 @@ class FullNodeIT {
     @Test
     void deletedRecordsMakeRoomOnANodeThatOnlyFollows() throws Exception {
         SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("small")), 64);
-        try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of("min.insync.replicas", "2"))) {
+        try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of())) {
             cluster.node(3).set("log.dirs", disk.root().resolve("data").toString());
             cluster.node(3).set("disk.min.free.bytes", "0");
             cluster.start(1, 2, 3);

@@ -173,7 +173,7 @@ class HangingDiskIT {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             assignment.put(partition, replicas);
         }
-        return new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", "2"));
+        return new NewTopic(topic, assignment);
     }
 
     private void writeWhileDiskHangs(int nodeId, String topic) throws Exception {

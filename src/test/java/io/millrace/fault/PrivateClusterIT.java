@@ -34,7 +34,7 @@ class PrivateClusterIT {
         Files.writeString(authority, ClusterCaFile.create(Instant.now()).secretPem());
         try (FatJarCluster nodes = new FatJarCluster(home, NODES, Map.of())) {
             nodes.start(1, 2, 3);
-            nodes.createTopics(new NewTopic(TOPIC, NODES, (short) NODES).configs(Map.of("min.insync.replicas", "2")));
+            nodes.createTopics(new NewTopic(TOPIC, NODES, (short) NODES));
             try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, NODES).inBursts()) {
                 restartInTurn(nodes, Map.of("cluster.ca", authority.toString(), "cluster.ca.mode", "optional"));
                 restartInTurn(nodes, Map.of("cluster.ca.mode", "required"));

@@ -36,8 +36,7 @@ class ReplicationFallbackIT {
                 networks.blockPort(id, PORT);
             }
             brokers.start(1, 2, 3);
-            brokers.createTopics(
-                    new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3))).configs(Map.of("min.insync.replicas", "2")));
+            brokers.createTopics(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3))));
             FatJarNode follower = brokers.node(3);
             try (WatchedLoad load = new WatchedLoad(brokers.bootstrap(), TOPIC, 1).inBursts()) {
                 load.awaitFlow(RECORDS);

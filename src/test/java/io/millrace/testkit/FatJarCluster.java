@@ -37,10 +37,6 @@ public final class FatJarCluster implements AutoCloseable {
     public FatJarCluster(Path home, List<NodePlace> places, Map<String, String> settings) {
         this.home = home;
         this.settings = new TreeMap<>(settings);
-        if (places.size() > 1) {
-            // Many scenarios shrink an ISR to its leader. Those that need two replicas say so.
-            this.settings.putIfAbsent("min.insync.replicas", "1");
-        }
         List<String> addresses = places.stream()
                 .map(place -> place.host() + ":" + FreePorts.next())
                 .toList();

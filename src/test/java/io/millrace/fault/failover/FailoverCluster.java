@@ -66,9 +66,7 @@ final class FailoverCluster implements AutoCloseable {
             assignment.put(partition, List.of(leaderOf(partition), leaderOf(partition + 1), leaderOf(partition + 2)));
             partitions.add(new TopicPartition(TOPIC, partition));
         }
-        Map<String, String> configs = new HashMap<>(topicConfigs);
-        configs.put("min.insync.replicas", "2");
-        brokers.createTopics(new NewTopic(TOPIC, assignment).configs(configs));
+        brokers.createTopics(new NewTopic(TOPIC, assignment).configs(topicConfigs));
     }
 
     void createPairsTopic() throws Exception {
@@ -77,7 +75,7 @@ final class FailoverCluster implements AutoCloseable {
             assignment.put(partition, List.of(leaderOf(partition), leaderOf(partition + 1 + partition / 3)));
             partitions.add(new TopicPartition(PAIRS_TOPIC, partition));
         }
-        brokers.createTopics(new NewTopic(PAIRS_TOPIC, assignment));
+        brokers.createTopics(new NewTopic(PAIRS_TOPIC, assignment).configs(Map.of("min.insync.replicas", "1")));
     }
 
     /** Starts clients for all topics that have been created. */

@@ -42,8 +42,7 @@ class BalancerIT {
             "balance.imbalance.delay.ms", "0",
             "balance.cooldown.ms", "2000",
             "balance.disk.high.percent", "100",
-            "balance.disk.low.percent", "99",
-            "min.insync.replicas", "2");
+            "balance.disk.low.percent", "99");
 
     @Test
     void aNewBrokerTakesItsShareAndADeadOneIsReplaced(@TempDir Path home) throws Exception {

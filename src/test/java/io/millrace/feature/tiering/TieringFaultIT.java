@@ -69,7 +69,6 @@ class TieringFaultIT {
                 cluster.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) NODES)
                         .configs(Map.of(
                                 "remote.storage.enable", "true",
-                                "min.insync.replicas", "2",
                                 "segment.bytes", "1048576",
                                 "local.retention.bytes", "1048576",
                                 "retention.ms", "-1")));

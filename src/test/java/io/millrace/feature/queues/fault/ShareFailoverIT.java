@@ -152,10 +152,9 @@ class ShareFailoverIT {
     void everyRecordIsWorkedOnAndNoneTwiceThoughNodesAndConsumersAreKilled(@TempDir Path home) throws Exception {
         try (FatJarCluster cluster = new FatJarCluster(home, 3, SETTINGS)) {
             cluster.start(1, 2, 3);
-            cluster.createTopics(
-                    new NewTopic(TOPIC, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+            cluster.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) 3));
             cluster.createTopics(new NewTopic(LETTERS, PARTITIONS, (short) 3)
-                    .configs(Map.of("min.insync.replicas", "2", "errors.deadletterqueue.group.enable", "true")));
+                    .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
             configure(cluster);
             ShareHistory history = new ShareHistory();
             try (SharedWork work = new SharedWork(cluster.bootstrap(), GROUP, TOPIC, 3, history)) {

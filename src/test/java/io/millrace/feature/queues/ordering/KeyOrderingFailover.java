@@ -28,7 +28,7 @@ public final class KeyOrderingFailover {
                 Map.of("share.coordinator.state.topic.num.partitions", "3", "offsets.topic.num.partitions", "3");
         try (FatJarCluster cluster = new FatJarCluster(Path.of(arguments[0]), 3, configs)) {
             cluster.start(1, 2, 3);
-            cluster.createTopics(new NewTopic(NAME, 1, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+            cluster.createTopics(new NewTopic(NAME, 1, (short) 3));
             OrderedWorkers.configure(cluster.bootstrap(), NAME, Map.of("share.retry.backoff.ms", "10"));
             KeySequences sequences = new KeySequences(NAME, KEYS);
             try (var producer = Clients.producer(cluster.bootstrap(), Map.of());
