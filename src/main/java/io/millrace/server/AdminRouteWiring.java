@@ -189,7 +189,7 @@ final class AdminRouteWiring {
                         services.topicSpace(),
                         use,
                         dependents,
-                        new OpenTransactions(services.cluster(), services.transactions(), allBrokers),
+                        new OpenTransactions(services.cluster(), services.transactions(), services.drain(), allBrokers),
                         new DeletedTopicDescriptions(config, services.cluster(), services.keptLogs(), clock))
                 .addTo(routes);
         new AdminReassignmentResource(

@@ -27,6 +27,7 @@ import io.millrace.coordinator.group.service.LagReader;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.coordinator.group.service.ShareStateEffects;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
+import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
@@ -143,6 +144,10 @@ final class GroupWiring {
      */
     TransactionMarkers markers(TransactionMarkers logs) {
         return new GroupTransactionMarkers(logs, hosting.directory());
+    }
+
+    CoordinatorDirectory<GroupEvent> shards() {
+        return hosting.directory();
     }
 
     GroupService service(ClusterView cluster) {

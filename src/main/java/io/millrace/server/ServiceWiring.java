@@ -122,7 +122,10 @@ final class ServiceWiring {
         DeletionDrain drain = new DeletionDrain(broker.vertx(), broker.clock(), cluster, peers);
         TimedWait.await(
                 "the drain of deleted topics to start",
-                drain.serve(hosted, coordinators.transactions().service()));
+                drain.serve(
+                        hosted,
+                        coordinators.groups().shards(),
+                        coordinators.transactions().service()));
         TopicService topics = new TopicService(commands, decisions, views, drain);
         InternalTopicService internalTopics = new InternalTopicService(cluster, topics);
         FetchService logs = fetches();

@@ -3,8 +3,12 @@ package io.millrace.service;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.command.DrainOffsets;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionState;
@@ -12,8 +16,8 @@ import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.service.TopicDrain;
-import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.transaction.Unsettled;
 import io.vertx.core.Context;
@@ -22,15 +26,18 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settles a topic before it is deleted, so that a restore has nothing to find out. In rounds, it closes the partitions to producers,
- * has the coordinators abort the ongoing transactions, and waits for the markers and for the responses to the stored appends.
+ * Settles a topic before it is deleted, so that a restore has nothing to find out. In rounds, it closes the partitions to producers
+ * and the group coordinators to transactional offsets, has the transaction coordinators abort the ongoing transactions, and waits for
+ * the markers and for the responses to the stored appends.
  *
- * <p>It stores nothing. A kept log shows for itself whether a transaction stayed open, and the partitions open again if no deletion
- * follows. Thread-safe because it has no mutable state.
+ * <p>It stores nothing. A kept log shows for itself whether a transaction stayed open, pending offsets keep the outcome of their
+ * transaction, and the topic opens again if no deletion follows. Thread-safe because it has no mutable state.
  */
 public final class DeletionDrain implements TopicDrain {
     private static final Logger LOG = LoggerFactory.getLogger(DeletionDrain.class);
@@ -38,11 +45,17 @@ public final class DeletionDrain implements TopicDrain {
     /** So that an offline partition or coordinator cannot block a deletion. */
     private static final long MAX_DRAIN_MS = 3_000;
 
+    /** The limit while a transaction is known to be open. It outlasts the failover of a coordinator. */
+    private static final long MAX_TRANSACTION_WAIT_MS = 15_000;
+
     private static final long CALL_TIMEOUT_MS = 1_000;
     private static final long PAUSE_MS = 20;
     private static final long REOPEN_MS = 10_000;
 
+    private static final Unsettled NO_RESPONSE = new Unsettled(true, List.of());
+
     private static final PeerRequest<List<TopicId>, Unsettled> CLOSE = new PeerRequest<>("close-for-deletion") {};
+    private static final PeerRequest<List<TopicId>, Unsettled> OFFSETS = new PeerRequest<>("pending-offsets") {};
     private static final PeerRequest<Abort, Boolean> ABORT = new PeerRequest<>("abort-for-deletion") {};
 
     private final Vertx vertx;
@@ -50,7 +63,15 @@ public final class DeletionDrain implements TopicDrain {
     private final ClusterView cluster;
     private final PeerCalls peers;
 
+    /** Selects the ongoing transactions that include one of the topics. Without producer IDs, it selects those of all producers. */
     private record Abort(List<String> topics, List<Long> producerIds) {}
+
+    /** One drain. Its IDs include those of the topics' views, which have offsets of their own. */
+    private record Drain(List<String> names, List<TopicId> ids, long startMs, long maxMs) {
+        long deadlineMs(boolean transactionsOpen) {
+            return startMs + Math.min(maxMs, transactionsOpen ? MAX_TRANSACTION_WAIT_MS : MAX_DRAIN_MS);
+        }
+    }
 
     public DeletionDrain(Vertx vertx, Clock clock, ClusterView cluster, PeerCalls peers) {
         this.vertx = vertx;
@@ -60,90 +81,148 @@ public final class DeletionDrain implements TopicDrain {
     }
 
     /** Starts serving the requests of all brokers, as a replica and as a coordinator. */
-    public Future<Void> serve(HostedPartitions partitions, TransactionService coordinator) {
-        return peers.serve(CLOSE, topics -> close(partitions, topics))
+    public Future<Void> serve(
+            HostedPartitions partitions, CoordinatorDirectory<GroupEvent> groups, TransactionService coordinator) {
+        return peers.serve(
+                        CLOSE,
+                        topics -> sum(List.of(close(partitions, topics), drainOffsets(groups, topics, REOPEN_MS)))
+                                .map(Outcome::done))
+                .compose(served -> peers.serve(
+                        OFFSETS, topics -> drainOffsets(groups, topics, 0).map(Outcome::done)))
                 .compose(served -> peers.serve(ABORT, request -> abort(coordinator, request)));
     }
 
     @Override
     public Future<Void> drain(List<TopicRegistration> topics, long maxMs) {
+        List<String> names = topics.stream().map(TopicRegistration::name).toList();
         return topics.isEmpty()
                 ? Future.succeededFuture()
-                : round(topics, clock.monotonicMs() + Math.min(maxMs, MAX_DRAIN_MS));
+                : round(new Drain(names, idsWithViews(topics), clock.monotonicMs(), maxMs), false, false);
     }
 
-    private Future<Void> round(List<TopicRegistration> topics, long deadlineMs) {
+    /** Returns the producers whose open transactions have offsets for a topic or its views, as far as the brokers respond. */
+    public Future<List<Long>> producersWithOffsets(TopicRegistration topic) {
+        return peers.callEach(
+                        cluster.image().reachableNodeIds(), OFFSETS, idsWithViews(List.of(topic)), CALL_TIMEOUT_MS)
+                .map(responses -> Unsettled.sum(responses.values()).transactions());
+    }
+
+    private List<TopicId> idsWithViews(List<TopicRegistration> topics) {
+        return topics.stream()
+                .flatMap(topic -> Stream.concat(
+                        Stream.of(topic.id()),
+                        cluster.image().views().of(topic.id()).stream().map(ViewRegistration::id)))
+                .toList();
+    }
+
+    /**
+     * @param swept whether every coordinator has aborted the transactions that include the topics. Only the coordinators know those
+     *     whose records have not arrived or are no longer in the log. Once is enough, because later ones can write nothing.
+     * @param wereOpen whether an earlier round found open transactions, which a missing response does not disprove
+     */
+    private Future<Void> round(Drain drain, boolean swept, boolean wereOpen) {
         List<Integer> brokers = cluster.image().reachableNodeIds();
-        List<TopicId> ids = topics.stream().map(TopicRegistration::id).toList();
-        return peers.callEach(brokers, CLOSE, ids, callTimeoutMs(deadlineMs)).compose(responses -> {
-            Unsettled left = Unsettled.sum(responses.values());
-            if (responses.size() == brokers.size() && left.equals(Unsettled.NOTHING)) {
-                return Future.succeededFuture();
-            }
-            if (clock.monotonicMs() >= deadlineMs) {
-                LOG.warn(
-                        "Deleting {} without a complete drain: {} of {} brokers responded, and {} transactions are open",
-                        topics.stream().map(TopicRegistration::name).toList(),
-                        responses.size(),
-                        brokers.size(),
-                        left.transactions().size());
-                return Future.succeededFuture();
-            }
-            return abortOngoing(topics, left.transactions(), callTimeoutMs(deadlineMs))
-                    .compose(asked -> vertx.timer(PAUSE_MS))
-                    .compose(paused -> round(topics, deadlineMs));
-        });
+        return peers.callEach(brokers, CLOSE, drain.ids(), callTimeoutMs(drain.deadlineMs(wereOpen)))
+                .compose(responses -> {
+                    Unsettled left = Unsettled.sum(responses.values());
+                    boolean settled = responses.size() == brokers.size() && left.equals(Unsettled.NOTHING);
+                    boolean open = !left.transactions().isEmpty() || (wereOpen && !settled);
+                    long deadlineMs = drain.deadlineMs(open);
+                    Future<Boolean> sweep = swept
+                            ? Future.succeededFuture(true)
+                            : abort(new Abort(drain.names(), List.of()), callTimeoutMs(deadlineMs));
+                    List<String> written = Stream.concat(
+                                    drain.names().stream(), Stream.of(InternalTopics.CONSUMER_OFFSETS))
+                            .toList();
+                    return sweep.compose(done -> {
+                        if (settled && done) {
+                            return Future.succeededFuture();
+                        }
+                        if (clock.monotonicMs() >= deadlineMs) {
+                            LOG.warn(
+                                    "Deleting {} without a complete drain: {} of {} brokers responded, and {} transactions are open",
+                                    drain.names(),
+                                    responses.size(),
+                                    brokers.size(),
+                                    left.transactions().size());
+                            return Future.succeededFuture();
+                        }
+                        return abortOngoing(written, left.transactions(), callTimeoutMs(deadlineMs))
+                                .compose(asked -> vertx.timer(PAUSE_MS))
+                                .compose(paused -> round(drain, done, open));
+                    });
+                });
     }
 
     private long callTimeoutMs(long deadlineMs) {
-        return Math.max(PAUSE_MS, Math.min(CALL_TIMEOUT_MS, deadlineMs - clock.monotonicMs()));
+        return Math.clamp(deadlineMs - clock.monotonicMs(), PAUSE_MS, CALL_TIMEOUT_MS);
     }
 
-    /** Aborts the ongoing transactions of these producers that include one of the topics. A log lacks the transactional ID, so all coordinators are asked. */
-    Future<?> abortOngoing(List<TopicRegistration> topics, List<Long> producers, long timeoutMs) {
+    /** Aborts the ongoing transactions of these producers that include one of the topics. */
+    Future<?> abortOngoing(List<String> topics, List<Long> producers, long timeoutMs) {
+        return producers.isEmpty() ? Future.succeededFuture() : abort(new Abort(topics, producers), timeoutMs);
+    }
+
+    /** A log lacks the transactional ID, so all coordinators are asked. Returns whether all have done it. */
+    private Future<Boolean> abort(Abort request, long timeoutMs) {
         List<Integer> coordinators = cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)
-                .filter(states -> !producers.isEmpty())
                 .map(TopicRegistration::leaders)
                 .orElse(List.of());
-        Abort request = new Abort(topics.stream().map(TopicRegistration::name).toList(), producers);
-        return peers.callEach(coordinators, ABORT, request, timeoutMs);
+        return peers.callEach(coordinators, ABORT, request, timeoutMs)
+                .map(responses -> responses.size() == coordinators.size() && !responses.containsValue(false));
     }
 
-    private Future<Outcome<Unsettled>> close(HostedPartitions partitions, List<TopicId> topics) {
+    private Future<Unsettled> close(HostedPartitions partitions, List<TopicId> topics) {
         Context caller = vertx.getOrCreateContext();
         Object token = new Object();
-        List<HostedPartition> closing =
-                topics.stream().flatMap(id -> partitions.ofTopic(id).stream()).toList();
         vertx.setTimer(
                 REOPEN_MS,
                 timer -> topics.forEach(id -> partitions.ofTopic(id).forEach(hosted -> hosted.reopen(token))));
-        return Future.all(closing.stream()
-                        .map(hosted -> hosted.closeForDeletion(caller, token))
-                        .toList())
-                .map(all -> Outcome.done(Unsettled.sum(all.list())));
+        return sum(topics.stream()
+                .flatMap(id -> partitions.ofTopic(id).stream())
+                .map(hosted -> hosted.closeForDeletion(caller, token))
+                .toList());
     }
 
-    /** A transaction that has been prepared in the meantime keeps its outcome. */
+    /** A shard that waits for its replicas must not hold back what the others and the partitions have found. */
+    private static Future<Unsettled> drainOffsets(
+            CoordinatorDirectory<GroupEvent> groups, List<TopicId> topics, long closeMs) {
+        DrainOffsets command = new DrainOffsets(Set.copyOf(topics), closeMs);
+        return sum(groups.all().stream()
+                .map(shard -> shard.submit(command)
+                        .map(outcome -> outcome.fold(
+                                reply -> new Unsettled(false, List.copyOf(reply.producerIds())),
+                                error -> error.reason() == Reason.NOT_COORDINATOR ? Unsettled.NOTHING : NO_RESPONSE))
+                        .timeout(CALL_TIMEOUT_MS / 2, TimeUnit.MILLISECONDS)
+                        .otherwise(NO_RESPONSE))
+                .toList());
+    }
+
+    private static Future<Unsettled> sum(List<Future<Unsettled>> parts) {
+        return Future.all(parts).map(all -> Unsettled.sum(all.list()));
+    }
+
+    /** Returns whether all are aborted. A transaction that has been prepared in the meantime keeps its outcome. */
     private static Future<Outcome<Boolean>> abort(TransactionService coordinator, Abort request) {
         Set<String> topics = Set.copyOf(request.topics());
         return coordinator
                 .list(new ListTransactions(
                         Set.of(TransactionState.ONGOING), Set.copyOf(request.producerIds()), -1, Optional.empty()))
                 .compose(Steps.ifDone(ongoing -> Future.all(ongoing.transactions().stream()
-                                .filter(listed -> listed.transaction().partitions().stream()
-                                        .anyMatch(partition -> topics.contains(partition.topic())))
+                                .filter(listed -> listed.transaction().includesAny(topics))
                                 .map(listed -> abort(coordinator, listed))
                                 .toList())
-                        .map(Outcome.done(true))));
+                        .map(all -> Outcome.done(!all.list().contains(false)))));
     }
 
     /** The new epoch makes the producer's commit fail, as after a timeout. */
-    private static Future<?> abort(TransactionService coordinator, ListTransactions.Listed listed) {
+    private static Future<Boolean> abort(TransactionService coordinator, ListTransactions.Listed listed) {
         LOG.info(
-                "Aborting the transaction of '{}', because it has written to a topic that is deleted",
+                "Aborting the transaction of '{}', because it has records or offsets of a topic that is deleted",
                 listed.transactionalId());
-        return coordinator.end(
-                listed.transactionalId(), listed.transaction().producer(), false, Transaction.EPOCH_FOR_EACH);
+        return coordinator
+                .end(listed.transactionalId(), listed.transaction().producer(), false, Transaction.EPOCH_FOR_EACH)
+                .map(Outcome.Done.class::isInstance);
     }
 }

@@ -85,7 +85,7 @@ public record TopicRestoreService(
         RestoreTopic command = new RestoreTopic(
                 topic.name(), publicId(topic), restore.newName(), checked.logs(), restore.allowMissing());
         // A transaction that is still ongoing must not commit without the records that the restore aborts.
-        return drain.abortOngoing(List.of(topic), checked.undrained(), ABORT_TIMEOUT_MS)
+        return drain.abortOngoing(List.of(topic.name()), checked.undrained(), ABORT_TIMEOUT_MS)
                 .compose(RequestScope.carry(aborted -> topics.restore(command)))
                 .compose(ifDone(done -> deleted.logsKept()
                         ? verify(done, checked).map(Outcome::done)

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -32,6 +33,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -88,6 +90,66 @@ class DeletionDrainIT {
     }
 
     @Test
+    void aDeletionAbortsTheTransactionsThatHaveOffsetsOfTheTopicOrOfItsViews() throws Exception {
+        create("requests");
+        create("invoices");
+        admin.createTopics(List.of(new NewTopic("requests-view", Optional.empty(), Optional.empty())
+                        .configs(Map.of("view.of", "requests"))))
+                .all()
+                .get();
+        OldProtocolProducer old = new OldProtocolProducer(node, "old-billing", "invoices").send("committed");
+        old.sendOffset("billing", "requests", 1);
+        assertThat(old.end(true)).isEqualTo(Errors.NONE);
+        old.send("open").sendOffset("billing", "requests", 2);
+        OldProtocolProducer unrelated = new OldProtocolProducer(node, "unrelated", "invoices").send("unrelated");
+        unrelated.sendOffset("audit", "invoices", 1);
+        try (KafkaProducer<String, String> producer =
+                        Clients.producer(node.bootstrap(), Map.of("transactional.id", "new-billing"));
+                KafkaConsumer<String, String> consumer =
+                        Clients.consumer(node.bootstrap(), Map.of("group.id", "billing"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("invoices", "open")).get();
+            producer.sendOffsetsToTransaction(
+                    Map.of(new TopicPartition("requests-view", 0), new OffsetAndMetadata(2)), consumer.groupMetadata());
+            String plan = http.delete("/admin/topics/requests?dry_run=true").body();
+
+            delete("requests");
+
+            assertThat(plan).contains("2 open transactions", "old-billing", "new-billing");
+            assertThat(old.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(ProducerFencedException.class);
+        }
+        assertThat(unrelated.end(true)).isEqualTo(Errors.NONE);
+        restore("requests", "?as=requests-before");
+        assertThat(read("invoices")).containsExactly("committed", "unrelated");
+        assertThat(admin.listConsumerGroupOffsets("billing")
+                        .partitionsToOffsetAndMetadata()
+                        .get())
+                .isEqualTo(Map.of(new TopicPartition("requests-before", 0), new OffsetAndMetadata(1)));
+    }
+
+    @Test
+    void aPurgeAbortsEvenTheTransactionsThatTheLogDoesNotKnow() throws Exception {
+        create("drafts");
+        create("letters");
+        OldProtocolProducer forgotten = new OldProtocolProducer(node, "forgotten", "drafts").send("open");
+        admin.deleteRecords(Map.of(new TopicPartition("drafts", 0), RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
+        OldProtocolProducer beginner = new OldProtocolProducer(node, "beginner", "drafts");
+        beginner.addPartition();
+        OldProtocolProducer reader = new OldProtocolProducer(node, "reader", "letters").send("open");
+        reader.sendOffset("editors", "drafts", 1);
+
+        http.delete("/admin/topics/drafts?purge=true&dry_run=false");
+
+        assertThat(List.of(forgotten.end(true), beginner.end(true), reader.end(true)))
+                .containsOnly(Errors.PRODUCER_FENCED);
+        assertThat(read("letters")).isEmpty();
+    }
+
+    @Test
     void aCoordinatorThatCannotAbortDoesNotBlockTheDeletionAndTheRestoreNeedsConsent(@TempDir Path home)
             throws Exception {
         try (FatJarNode own = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "1"))) {
@@ -107,7 +169,15 @@ class DeletionDrainIT {
                 ownAdmin.deleteTopics(List.of(states.name())).all().get();
                 ownAdmin.fenceProducers(List.of("another")).all().get();
 
-                ownAdmin.deleteTopics(List.of("orders")).all().get();
+                // The drain takes at most half of the request's timeout.
+                try (WireClient wire = own.wire()) {
+                    wire.ask(
+                            ApiKeys.DELETE_TOPICS,
+                            4,
+                            new DeleteTopicsRequestData()
+                                    .setTopicNames(List.of("orders"))
+                                    .setTimeoutMs(8_000));
+                }
             }
 
             HttpProbe.Answer rejected = ownHttp.post("/admin/deleted-topics/orders/restore", "{}");

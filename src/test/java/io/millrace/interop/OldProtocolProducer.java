@@ -8,6 +8,7 @@ import io.millrace.testkit.WireClient;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
@@ -18,6 +19,8 @@ import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -98,6 +101,30 @@ final class OldProtocolProducer {
                                 .errorCode()
                         == 0);
         return this;
+    }
+
+    /** Adds an offset for partition 0 of an input topic to the transaction. */
+    void sendOffset(String group, String input, long offset) {
+        var add = new AddOffsetsToTxnRequestData()
+                .setTransactionalId(id)
+                .setProducerId(identity.producerId())
+                .setProducerEpoch(identity.producerEpoch())
+                .setGroupId(group);
+        var commit = new TxnOffsetCommitRequestData()
+                .setTransactionalId(id)
+                .setProducerId(identity.producerId())
+                .setProducerEpoch(identity.producerEpoch())
+                .setGroupId(group)
+                .setTopics(List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+                        .setName(input)
+                        .setPartitions(List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition()
+                                .setCommittedOffset(offset)))));
+        Await.until("the offset is pending", () -> {
+            ask(ApiKeys.FIND_COORDINATOR, 1, new FindCoordinatorRequestData().setKey(group));
+            ask(ApiKeys.ADD_OFFSETS_TO_TXN, 3, add);
+            var response = (TxnOffsetCommitResponseData) ask(ApiKeys.TXN_OFFSET_COMMIT, 3, commit);
+            return response.topics().getFirst().partitions().getFirst().errorCode() == 0;
+        });
     }
 
     Errors end(boolean commit) {

@@ -2,6 +2,7 @@ package io.millrace.coordinator.group;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.TopicId;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
@@ -16,6 +17,7 @@ import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.DeletePartitionOffsets;
 import io.millrace.coordinator.group.command.DescribeGroup;
+import io.millrace.coordinator.group.command.DrainOffsets;
 import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.command.ForceRebalance;
 import io.millrace.coordinator.group.command.GroupCommandHandler;
@@ -69,6 +71,7 @@ import io.millrace.coordinator.group.streams.StreamsGroup;
 import io.millrace.coordinator.group.streams.StreamsHeartbeats;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Looks up the group for each command and timer and dispatches it to its handler. Owned by its coordinator. */
@@ -244,15 +247,21 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     @Override
+    public void drainOffsets(
+            DrainOffsets drain, ReplyToken<DrainOffsets.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.drain(drain, replyTo, decisionBuilder);
+    }
+
+    @Override
     public void deletePartitionOffsets(
             DeletePartitionOffsets deletePartitionOffsets,
             ReplyToken<DeletePartitionOffsets.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        sharePartitionLifecycle.removeDeletedTopics(
-                deletePartitionOffsets.partitions().stream()
-                        .map(DeletePartitionOffsets.Deleted::topicId)
-                        .collect(Collectors.toSet()),
-                decisionBuilder);
+        Set<TopicId> topicIds = deletePartitionOffsets.partitions().stream()
+                .map(DeletePartitionOffsets.Deleted::topicId)
+                .collect(Collectors.toSet());
+        offsets.reopen(topicIds);
+        sharePartitionLifecycle.removeDeletedTopics(topicIds, decisionBuilder);
         deletedPartitions.deleteOffsets(deletePartitionOffsets, replyTo, decisionBuilder);
     }
 

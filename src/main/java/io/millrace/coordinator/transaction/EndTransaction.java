@@ -3,19 +3,22 @@ package io.millrace.coordinator.transaction;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Commits or aborts a producer's transaction. Immutable.
  *
  * @param clientVersion 2 if the producer gets a new epoch for its next transaction
  * @param freshProducerId an unused producer ID, if a previous attempt requested one
+ * @param isDeleted whether a topic is deleted and can be restored; called on the shard's worker
  */
 public record EndTransaction(
         String transactionalId,
         ProducerIdentity producer,
         boolean commit,
         int clientVersion,
-        OptionalLong freshProducerId)
+        OptionalLong freshProducerId,
+        Predicate<String> isDeleted)
         implements TransactionCommand<EndTransaction.Reply> {
     /** The result of the command. */
     public sealed interface Reply {

@@ -1,6 +1,7 @@
 package io.millrace.coordinator.transaction;
 
 import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import java.util.Optional;
@@ -17,7 +18,10 @@ import java.util.Optional;
  * </pre>
  *
  * <p>A commit with the epoch of an aborted transaction has lost the race with the coordinator's abort, as after a timeout. It is
- * fenced, as in version 1, because applications such as Kafka Streams recover only from that error. Has no state of its own.
+ * fenced, as in version 1, because applications such as Kafka Streams recover only from that error.
+ *
+ * <p>The drain of a deleted topic may have missed this coordinator. A transaction that includes the topic is then aborted in the same
+ * way when it tries to commit, because a restore would abort its records. Has no state of its own.
  */
 final class EndTransactionProcessor {
     private final Transactions transactions;
@@ -99,12 +103,14 @@ final class EndTransactionProcessor {
             DecisionBuilder<TransactionEvent> decisionBuilder) {
         boolean ownEpochs = command.clientVersion() >= Transaction.EPOCH_FOR_EACH;
         boolean ongoing = transaction.state() == TransactionState.ONGOING;
+        boolean lostTopic = command.commit()
+                && transaction.partitions().stream().map(TopicPartition::topic).anyMatch(command.isDeleted());
         if (isRetry(command, transaction)) {
             handleRetry(command, transaction, replyTo, decisionBuilder);
         } else if (!ongoing && (command.commit() || !ownEpochs)) {
             decisionBuilder.reject(
                     replyTo, TransactionErrors.wrongState(command.transactionalId(), transaction, command.commit()));
-        } else if (!ownEpochs) {
+        } else if (!ownEpochs && !lostTopic) {
             decisionBuilder.respond(
                     replyTo,
                     new EndTransaction.Reply.Decided(completion.prepare(
@@ -112,6 +118,14 @@ final class EndTransactionProcessor {
         } else if (transaction.producer().isExhausted()
                 && command.freshProducerId().isEmpty()) {
             decisionBuilder.respond(replyTo, new EndTransaction.Reply.NewProducerIdRequired());
+        } else if (lostTopic) {
+            completion.prepareWithEpochBump(
+                    command.transactionalId(),
+                    transaction,
+                    TransactionState.PREPARE_ABORT,
+                    command.freshProducerId(),
+                    decisionBuilder);
+            decisionBuilder.reject(replyTo, TransactionErrors.fenced(command.transactionalId(), command.producer()));
         } else {
             endWithEpochBump(command, transaction, replyTo, decisionBuilder);
         }

@@ -151,6 +151,11 @@ public record Transaction(
         return nextProducerId == ProducerIdentity.NO_ID ? producer : ProducerIdentity.first(nextProducerId);
     }
 
+    /** Returns whether the transaction has a partition of one of these topics. */
+    public boolean includesAny(Collection<String> topics) {
+        return partitions.stream().map(TopicPartition::topic).anyMatch(topics::contains);
+    }
+
     boolean hasAll(Collection<TopicPartition> wanted) {
         return partitions.containsAll(wanted);
     }

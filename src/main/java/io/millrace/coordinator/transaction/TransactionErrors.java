@@ -19,7 +19,7 @@ final class TransactionErrors {
                 Reason.PRODUCER_FENCED,
                 "Epoch " + producer.epoch() + " of producer ID " + producer.producerId()
                         + " is no longer current for transactional ID '" + transactionalId
-                        + "'. Another producer uses the same transactional ID, or the transaction timed out.");
+                        + "'. Another producer uses the same transactional ID, the transaction timed out, or one of its topics was deleted.");
     }
 
     static OperationError wrongState(String transactionalId, Transaction transaction, boolean commit) {

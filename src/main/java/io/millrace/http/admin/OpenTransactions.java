@@ -12,36 +12,38 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.service.DeletionDrain;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Describes what the deletion of a topic does to the transactions that include it. Thread-safe because it has no mutable state. */
+/** Describes what the deletion of a topic does to the transactions that have its records or offsets. Thread-safe because it has no mutable state. */
 public final class OpenTransactions {
     private static final BrokerCall<OfTopic, List<String>> HERE =
             BrokerCall.ofList("topic-transactions", OfTopic.class, String.class);
 
     private final ClusterView cluster;
     private final TransactionService transactions;
+    private final DeletionDrain drain;
     private final ScatterGather nodes;
 
-    public OpenTransactions(ClusterView cluster, TransactionService transactions, ScatterGather nodes) {
+    public OpenTransactions(
+            ClusterView cluster, TransactionService transactions, DeletionDrain drain, ScatterGather nodes) {
         this.cluster = cluster;
         this.transactions = transactions;
+        this.drain = drain;
         this.nodes = nodes;
         nodes.serve(HERE, this::here);
     }
 
     /** Returns the warnings for a plan. They name only the transactional IDs that the caller may see. */
-    Future<List<String>> warnings(String topic, boolean aborts, CallerPermissions caller) {
+    Future<List<String>> warnings(String topic, CallerPermissions caller) {
         if (cluster.image().topic(InternalTopics.TRANSACTION_STATE).isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        String effect = aborts
-                ? " will be aborted, including the records in other topics. A commit then fails."
-                : " can still commit, but without the records in " + topic + ".";
+        String effect = " will be aborted, including the records in other topics. A commit then fails.";
         return nodes.queryLeaders(HERE, new OfTopic(topic), InternalTopics.TRANSACTION_STATE)
                 .map(responses -> {
                     List<String> open = responses.results();
@@ -63,12 +65,16 @@ public final class OpenTransactions {
     }
 
     private Future<List<String>> here(OfTopic query) {
-        return transactions
-                .list(new ListTransactions(Set.of(TransactionState.ONGOING), Set.of(), -1, Optional.empty()))
-                .map(outcome -> Problems.valueOf(outcome).transactions().stream()
-                        .filter(listed -> listed.transaction().partitions().stream()
-                                .anyMatch(partition -> partition.topic().equals(query.topic())))
-                        .map(ListTransactions.Listed::transactionalId)
-                        .toList());
+        return cluster.image()
+                .topic(query.topic())
+                .map(drain::producersWithOffsets)
+                .orElseGet(() -> Future.succeededFuture(List.of()))
+                .compose(readers -> transactions
+                        .list(new ListTransactions(Set.of(TransactionState.ONGOING), Set.of(), -1, Optional.empty()))
+                        .map(outcome -> Problems.valueOf(outcome).transactions().stream()
+                                .filter(listed -> listed.transaction().includesAny(Set.of(query.topic()))
+                                        || readers.contains(listed.producerId()))
+                                .map(ListTransactions.Listed::transactionalId)
+                                .toList()));
     }
 }

@@ -143,7 +143,7 @@ public record TopicDeletionResource(
                         (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge)))
                 .map(outcomes -> Problems.valueOf(outcomes.get(0)))
                 .compose(deleted -> (dryRun
-                                ? effects(topic, purge, restorable.result().isPresent(), earlier, caller)
+                                ? effects(topic, restorable.result().isPresent(), earlier, caller)
                                 : Future.succeededFuture(Effects.NONE))
                         .map(effects -> new TopicDeletion(
                                 dryRun,
@@ -161,20 +161,11 @@ public record TopicDeletionResource(
     }
 
     private Future<Effects> effects(
-            TopicRegistration topic,
-            boolean purge,
-            boolean restorable,
-            List<SoftDeletedTopic> earlier,
-            CallerPermissions caller) {
+            TopicRegistration topic, boolean restorable, List<SoftDeletedTopic> earlier, CallerPermissions caller) {
         Future<TopicUse> use = usage.of(topic, caller);
         Future<List<TopicDependent>> affected = dependentsOf(topic, restorable, caller);
         Future<DeletedTopics> purged = deletedTopics.of(earlier);
-        // Only a topic whose logs are kept is drained.
-        boolean aborts = !purge
-                && topics.restorable(cluster, topic)
-                        .filter(kept -> !kept.remoteOnly())
-                        .isPresent();
-        Future<List<String>> open = transactions.warnings(topic.name(), aborts, caller);
+        Future<List<String>> open = transactions.warnings(topic.name(), caller);
         return Future.all(use, affected, purged, open).map(all -> {
             List<String> warnings = new ArrayList<>(open.result());
             purged.result().topics().forEach(one -> warnings.add(one.purgeWarning()));

@@ -4,7 +4,7 @@ import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Settles the appends and the transactions of topics before a deletion that keeps their logs. */
+/** Settles the appends and the transactions of topics before their deletion. */
 @FunctionalInterface
 public interface TopicDrain {
     TopicDrain NONE = (topics, maxMs) -> Future.succeededFuture();

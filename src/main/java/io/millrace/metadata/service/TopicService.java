@@ -3,7 +3,6 @@ package io.millrace.metadata.service;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
@@ -77,23 +76,19 @@ public final class TopicService {
     /** As {@link #delete(List)}. With {@code purge}, the topics are erased at once and cannot be restored. */
     public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics, boolean purge) {
         long maxDrainMs = RequestScope.allowedMs() / 2;
-        Future<Void> drained = TopicDrain.NONE.equals(drain) || purge
+        Future<Void> drained = TopicDrain.NONE.equals(drain)
                 ? Future.succeededFuture()
-                : metadata.submit(state -> new Decision<>(List.of(), keptLogs(controller.deleteTopics(state, topics))))
-                        .compose(kept -> drain.drain(kept.fold(found -> found, error -> List.of()), maxDrainMs));
+                : metadata.submit(state ->
+                                new Decision<>(List.of(), deleted(controller.deleteTopics(state, topics, purge))))
+                        .compose(doomed -> drain.drain(doomed.fold(found -> found, error -> List.of()), maxDrainMs));
         return drained.compose(RequestScope.carry(
                         ready -> metadata.submit(state -> controller.deleteTopics(state, topics, purge))))
                 .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }
 
-    /** Returns the topics whose logs a deletion would keep. */
-    private static List<TopicRegistration> keptLogs(Decision<?> deletion) {
-        return deletion.changes().stream()
-                .flatMap(change -> change instanceof MetadataChange.TopicSoftDeleted kept
-                        ? kept.softDeleted().stream()
-                        : Stream.empty())
-                .filter(SoftDeletedTopic::logsKept)
-                .map(SoftDeletedTopic::topic)
+    private static List<TopicRegistration> deleted(Decision<List<Outcome<TopicRegistration>>> deletion) {
+        return deletion.reply().stream()
+                .flatMap(outcome -> outcome.fold(Stream::of, error -> Stream.<TopicRegistration>empty()))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 final class FakeTopics implements TopicCatalog {
     private final Map<String, Topic> topics = new LinkedHashMap<>();
     private final Set<TopicId> renamed = new HashSet<>();
+    private final Map<TopicId, Topic> deleted = new LinkedHashMap<>();
     private long created;
     private long version;
 
@@ -37,6 +38,23 @@ final class FakeTopics implements TopicCatalog {
         remove(name);
         topics.put(newName, new Topic(topic.id(), newName, topic.partitionCount()));
         renamed.add(topic.id());
+    }
+
+    /** Deletes a topic so that it can be restored. */
+    void delete(String name) {
+        byName(name).ifPresent(topic -> deleted.put(topic.id(), topic));
+        remove(name);
+    }
+
+    void restore(TopicId id, String name) {
+        version++;
+        topics.put(name, new Topic(id, name, restorable(id).orElseThrow().partitionCount()));
+        deleted.remove(id);
+    }
+
+    @Override
+    public Optional<Topic> restorable(TopicId id) {
+        return Optional.ofNullable(deleted.get(id));
     }
 
     @Override

@@ -15,6 +15,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransactionCoordinatorTest {
     private static final String ID = "orders";
@@ -273,7 +275,8 @@ class TransactionCoordinatorTest {
         driver.add(ID, last, V2, A);
 
         boolean wanted = driver.end(ID, last, true, V2).reply() instanceof NewProducerIdRequired;
-        Decided decided = decided(driver.send(new EndTransaction(ID, last, true, V2, OptionalLong.of(77))));
+        Decided decided =
+                decided(driver.send(new EndTransaction(ID, last, true, V2, OptionalLong.of(77), topic -> false)));
         Decided repeated = decided(driver.end(ID, last, true, V2));
         Pending<AddPartitions.Reply> early = driver.add(ID, decided.next(), V2, B);
         List<Effect> effects = driver.takeEffects();
@@ -284,6 +287,34 @@ class TransactionCoordinatorTest {
         assertThat(effects).containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A)));
         assertThat(early.reply().errors()).containsExactly(Optional.empty());
         assertThat(driver.describe(ID).previousProducerId()).isEqualTo(77);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {V1, V2})
+    void abortsATransactionThatTriesToCommitWithADeletedTopic(int version) {
+        ProducerIdentity producer = begun();
+        driver.add(ID, producer, version, A, B);
+        var commit = new EndTransaction(ID, producer, true, version, OptionalLong.empty(), B.topic()::equals);
+
+        Reason refusal = driver.send(commit).refusal();
+
+        assertThat(driver.takeEffects())
+                .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B)));
+        assertThat(refusal)
+                .isEqualTo(Reason.PRODUCER_FENCED)
+                .isEqualTo(driver.send(commit).refusal());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {V1, V2})
+    void confirmsACommitThatWasDecidedBeforeItsTopicWasDeleted(int version) {
+        ProducerIdentity producer = begun();
+        driver.add(ID, producer, version, A);
+        Decided first = decided(driver.end(ID, producer, true, version));
+
+        var retry = driver.send(new EndTransaction(ID, producer, true, version, OptionalLong.empty(), topic -> true));
+
+        assertThat(decided(retry)).isEqualTo(first);
     }
 
     // ---- time

@@ -70,7 +70,7 @@ final class TransactionDriver extends CoordinatorDriver<TransactionEvent, Transa
     }
 
     Pending<EndTransaction.Reply> end(String id, ProducerIdentity producer, boolean commit, int version) {
-        return send(new EndTransaction(id, producer, commit, version, OptionalLong.empty()));
+        return send(new EndTransaction(id, producer, commit, version, OptionalLong.empty(), topic -> false));
     }
 
     Transaction describe(String id) {

@@ -130,7 +130,8 @@ class TransactionSimulationTest {
         }
 
         private void end(ProducerIdentity producer, String name, boolean commit) {
-            EndTransaction request = new EndTransaction(id, producer, commit, version, OptionalLong.empty());
+            EndTransaction request =
+                    new EndTransaction(id, producer, commit, version, OptionalLong.empty(), topic -> false);
             // The same request from a connection that was slow; version 1 cannot tell it from one about the next
             // transaction.
             if (version == Transaction.EPOCH_FOR_EACH && random.nextInt(4) == 0) {
@@ -150,7 +151,8 @@ class TransactionSimulationTest {
                         request.producer(),
                         request.commit(),
                         version,
-                        OptionalLong.of(driver.nextFreshProducerId()));
+                        OptionalLong.of(driver.nextFreshProducerId()),
+                        request.isDeleted());
                 await(driver.send(again), second -> ended(again, second, name));
             }
         }

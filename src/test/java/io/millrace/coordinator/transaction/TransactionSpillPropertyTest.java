@@ -123,7 +123,7 @@ class TransactionSpillPropertyTest {
         } else if (dice < 7) {
             send(new AddPartitions(id, producer, List.of(ORDERS), version, false));
         } else if (dice < 9) {
-            send(new EndTransaction(id, producer, random.nextBoolean(), version, OptionalLong.empty()));
+            send(new EndTransaction(id, producer, random.nextBoolean(), version, OptionalLong.empty(), topic -> false));
         } else {
             send(new DescribeTransaction(id));
         }

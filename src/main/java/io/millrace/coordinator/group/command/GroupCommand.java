@@ -23,6 +23,7 @@ public sealed interface GroupCommand<R> extends Command<R>
                 OffsetFetch,
                 OffsetDelete,
                 SkipRecords,
+                DrainOffsets,
                 DeletePartitionOffsets,
                 DescribeGroup,
                 ListGroups,

@@ -36,6 +36,9 @@ public interface GroupCommandHandler {
     void deleteOffsets(
             OffsetDelete command, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
+    void drainOffsets(
+            DrainOffsets command, ReplyToken<DrainOffsets.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
     void deletePartitionOffsets(
             DeletePartitionOffsets command,
             ReplyToken<DeletePartitionOffsets.Reply> replyTo,

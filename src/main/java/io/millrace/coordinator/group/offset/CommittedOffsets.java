@@ -132,9 +132,21 @@ public final class CommittedOffsets {
         return topics.contains(topic, topicId) || topics.contains(topic, TopicId.ZERO);
     }
 
-    /** Visits the name and ID of each topic that has committed offsets. */
+    /** Visits the name and ID of each topic that has committed or pending offsets, once. */
     void forEachTopic(BiConsumer<String, TopicId> action) {
-        topics.forEach(action);
+        Set<Map.Entry<String, TopicId>> all = new LinkedHashSet<>();
+        BiConsumer<String, TopicId> collect = (name, id) -> all.add(Map.entry(name, id));
+        topics.forEach(collect);
+        pending.forEachTopic(collect);
+        all.forEach(topic -> action.accept(topic.getKey(), topic.getValue()));
+    }
+
+    Set<Long> pendingProducers(Set<TopicId> ofTopics) {
+        return pending.producers(ofTopics);
+    }
+
+    List<PendingOffsets.InTransaction> effectivePending(String groupId, TopicPartition partition) {
+        return pending.effective(groupId, partition);
     }
 
     Set<String> groupsWithPending() {

@@ -152,7 +152,8 @@ public final class DeletedPartitions {
     }
 
     /**
-     * Copies an offset, unless the group has committed a later one since the restore. Its retention starts again.
+     * Copies an offset, unless the group has committed a later one since the restore. Its retention starts again. Pending offsets
+     * are copied within their transactions, so that they share the outcome of one that the drain has missed.
      *
      * @return false if the offset must stay, because the target has a pending offset, or still that of another deleted topic
      */
@@ -168,20 +169,26 @@ public final class DeletedPartitions {
         if (present.flatMap(catalog::restorable).isPresent() || offsets.hasPending(groupId, to)) {
             return false;
         }
+        long nowMs = decisionBuilder.nowMs();
         if (!present.equals(Optional.of(topicId))) {
             offsets.find(groupId, from)
-                    .ifPresent(offset -> decisionBuilder.emit(new GroupEvent.OffsetCommitted(
-                            groupId,
-                            to,
-                            new CommittedOffset(
-                                    topicId,
-                                    offset.offset(),
-                                    offset.leaderEpoch(),
-                                    offset.metadata(),
-                                    decisionBuilder.nowMs(),
-                                    offset.expireTimestampMs()))));
+                    .ifPresent(offset -> decisionBuilder.emit(
+                            new GroupEvent.OffsetCommitted(groupId, to, renewed(offset, topicId, nowMs))));
+        }
+        for (PendingOffsets.InTransaction pending : offsets.effectivePending(groupId, from)) {
+            decisionBuilder.emit(new GroupEvent.TransactionalOffsetCommitted(
+                    pending.producerId(),
+                    pending.producerEpoch(),
+                    groupId,
+                    to,
+                    renewed(pending.offset(), topicId, nowMs)));
         }
         return true;
+    }
+
+    private static CommittedOffset renewed(CommittedOffset offset, TopicId topicId, long nowMs) {
+        return new CommittedOffset(
+                topicId, offset.offset(), offset.leaderEpoch(), offset.metadata(), nowMs, offset.expireTimestampMs());
     }
 
     /** A tombstone deletes the committed and the pending offsets of a partition, so one offset of a newer topic keeps them all. */

@@ -8,6 +8,7 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.DrainOffsets;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetFetch;
@@ -21,16 +22,22 @@ import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Handles offset commands for groups of every protocol. Has no state of its own. */
+/** Handles offset commands for groups of every protocol. Owned by its coordinator. */
 public final class OffsetCommandHandler {
     private final GroupSettings.Offsets settings;
     private final GroupLookup groups;
     private final CommittedOffsets offsets;
     private final TopicCatalog topics;
     private final HeapShare heap;
+
+    /** The topics that take no transactional offsets, and until when. Soft state, bounded by the deletions in flight. */
+    private final Map<TopicId, Long> closedUntilMs = new HashMap<>();
 
     public OffsetCommandHandler(
             GroupSettings.Offsets settings,
@@ -59,6 +66,7 @@ public final class OffsetCommandHandler {
                 new ArrayList<>(commit.offsets().size());
         for (OffsetCommit.PartitionOffset position : commit.offsets()) {
             Optional<OperationError> error = validateTopic(position)
+                    .or(() -> validateOpen(commit, position, decisionBuilder.nowMs()))
                     .or(() -> validateMetadata(position))
                     .or(() -> group.flatMap(known -> known.validatePartitionCommit(commit, position)))
                     .or(() -> admission.admit(position));
@@ -92,6 +100,30 @@ public final class OffsetCommandHandler {
                 : Optional.of(new OperationError(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
                         "Cannot commit an offset for " + fetchOffset.partition() + " because the topic was deleted."));
+    }
+
+    /** Clients retry after this error, which they also get once the topic is deleted. */
+    private Optional<OperationError> validateOpen(
+            OffsetCommit commit, OffsetCommit.PartitionOffset position, long nowMs) {
+        return commit.transaction().isPresent()
+                        && nowMs < closedUntilMs.getOrDefault(position.topicId(), Long.MIN_VALUE)
+                ? Optional.of(new OperationError(
+                        Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                        "Cannot commit an offset for " + position.partition() + " because the topic is being deleted."))
+                : Optional.empty();
+    }
+
+    public void drain(
+            DrainOffsets drain, ReplyToken<DrainOffsets.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        long nowMs = decisionBuilder.nowMs();
+        drain.topics().forEach(id -> closedUntilMs.merge(id, nowMs + drain.closeMs(), Math::max));
+        closedUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
+        decisionBuilder.respond(replyTo, new DrainOffsets.Reply(offsets.pendingProducers(drain.topics())));
+    }
+
+    /** Ends the drain of topics that have been deleted, so that they take offsets as soon as they are restored. */
+    public void reopen(Set<TopicId> deleted) {
+        deleted.forEach(closedUntilMs::remove);
     }
 
     private Optional<OperationError> validateMetadata(OffsetCommit.PartitionOffset fetchOffset) {
@@ -183,7 +215,7 @@ public final class OffsetCommandHandler {
     }
 
     private OffsetFetch.FetchedOffset fetchOffset(OffsetFetch fetch, TopicPartition partition) {
-        if (fetch.requireStable() && offsets.hasPending(fetch.groupId(), partition)) {
+        if (fetch.requireStable() && ParkedOffsets.hasPending(offsets, topics, fetch.groupId(), partition)) {
             OperationError unstable = new OperationError(
                     Reason.UNSTABLE_OFFSET_COMMIT,
                     "Group " + fetch.groupId() + " has a pending transactional offset commit for " + partition

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The committed offsets of a deleted topic that can be restored. They are stored under a name that no topic can have, so that clients
+ * The committed and pending offsets of a deleted topic that can be restored. They are stored under a name that no topic can have, so that clients
  * do not see them, and a new topic with the old name does not overwrite them. Stateless.
  */
 public final class ParkedOffsets {
@@ -38,9 +38,21 @@ public final class ParkedOffsets {
         return offsets.find(groupId, partition)
                 .filter(committed ->
                         !isParked(partition.topic()) && topics.isCurrentTopic(partition.topic(), committed.topicId()))
-                .or(() -> topics.byName(partition.topic())
-                        .flatMap(topic ->
-                                offsets.find(groupId, new TopicPartition(nameOf(topic.id()), partition.partition()))));
+                .or(() -> parked(topics, partition).flatMap(parked -> offsets.find(groupId, parked)));
+    }
+
+    /** Returns whether an open transaction may still change the result of {@link #find}. */
+    static boolean hasPending(CommittedOffsets offsets, TopicCatalog topics, String groupId, TopicPartition partition) {
+        return offsets.hasPending(groupId)
+                && (offsets.hasPending(groupId, partition)
+                        || parked(topics, partition)
+                                .filter(parked -> offsets.hasPending(groupId, parked))
+                                .isPresent());
+    }
+
+    private static Optional<TopicPartition> parked(TopicCatalog topics, TopicPartition partition) {
+        return topics.byName(partition.topic())
+                .map(topic -> new TopicPartition(nameOf(topic.id()), partition.partition()));
     }
 
     /** As {@link #find}, for all offsets of a group. */

@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.offset;
 
+import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CommittedOffset;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Offsets committed in transactions that have not ended. Owned by the worker of its shard. */
 final class PendingOffsets {
@@ -36,7 +38,10 @@ final class PendingOffsets {
     record GroupPartition(String groupId, TopicPartition partition) {}
 
     /** An open transaction. It stays open until it ends, even if none of its offsets remain. */
-    private record OpenTransaction(short producerEpoch, Map<GroupPartition, Pending> offsets) {}
+    private record OpenTransaction(long producerId, short producerEpoch, Map<GroupPartition, Pending> offsets) {}
+
+    /** A pending offset and the transaction that it belongs to. */
+    record InTransaction(long producerId, short producerEpoch, CommittedOffset offset) {}
 
     private static final class Pending {
 
@@ -60,8 +65,8 @@ final class PendingOffsets {
     }
 
     void put(long producerId, short producerEpoch, GroupPartition place, CommittedOffset offset) {
-        OpenTransaction open =
-                byProducer.computeIfAbsent(producerId, id -> new OpenTransaction(producerEpoch, new LinkedHashMap<>()));
+        OpenTransaction open = byProducer.computeIfAbsent(
+                producerId, id -> new OpenTransaction(id, producerEpoch, new LinkedHashMap<>()));
         Pending pending = new Pending(open, offset);
         Pending replaced = open.offsets().put(place, pending);
         if (replaced != null) {
@@ -135,6 +140,33 @@ final class PendingOffsets {
         return pendingFor(groupId, partition).stream()
                 .map(pending -> pending.offset)
                 .toList();
+    }
+
+    /** Returns the pending offsets of a partition that a commit would apply, oldest first. */
+    List<InTransaction> effective(String groupId, TopicPartition partition) {
+        return pendingFor(groupId, partition).stream()
+                .filter(pending -> !pending.superseded)
+                .map(pending -> new InTransaction(
+                        pending.transaction.producerId(), pending.transaction.producerEpoch(), pending.offset))
+                .toList();
+    }
+
+    /** Returns the producers that have a pending offset for one of these topics. */
+    Set<Long> producers(Set<TopicId> topics) {
+        return byProducer.values().stream()
+                .filter(open ->
+                        open.offsets().values().stream().anyMatch(pending -> topics.contains(pending.offset.topicId())))
+                .map(OpenTransaction::producerId)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Visits the topic name and ID of each pending offset. */
+    void forEachTopic(BiConsumer<String, TopicId> action) {
+        byProducer
+                .values()
+                .forEach(open -> open.offsets()
+                        .forEach((place, pending) ->
+                                action.accept(place.partition().topic(), pending.offset.topicId())));
     }
 
     boolean has(String groupId, TopicPartition partition) {

@@ -17,6 +17,7 @@ import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionCommand;
 import io.millrace.coordinator.transaction.TransactionEvent;
 import io.millrace.coordinator.transaction.TransactionListing;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MirrorTopic;
@@ -126,12 +127,26 @@ public final class HostedTransactionService implements TransactionService {
             String transactionalId, ProducerIdentity producer, boolean commit, int clientVersion) {
         return submit(
                         transactionalId,
-                        new EndTransaction(transactionalId, producer, commit, clientVersion, OptionalLong.empty()))
+                        new EndTransaction(
+                                transactionalId,
+                                producer,
+                                commit,
+                                clientVersion,
+                                OptionalLong.empty(),
+                                this::isDeleted))
                 .compose(outcome -> outcome instanceof Outcome.Done<EndTransaction.Reply> done
                                 && done.value() instanceof EndTransaction.Reply.NewProducerIdRequired
                         ? endWithFreshId(transactionalId, producer, commit, clientVersion)
                         : Future.succeededFuture(outcome))
                 .map(outcome -> outcome.map(reply -> ((EndTransaction.Reply.Decided) reply).next()));
+    }
+
+    /** The absence of a topic proves nothing, because a broker that has just started briefly has an older image. */
+    private boolean isDeleted(String topic) {
+        ClusterImage image = cluster.image();
+        return image.topic(topic).isEmpty()
+                && image.deletions().restorable().values().stream()
+                        .anyMatch(deleted -> deleted.topic().name().equals(topic));
     }
 
     private Future<Outcome<EndTransaction.Reply>> endWithFreshId(
@@ -146,7 +161,8 @@ public final class HostedTransactionService implements TransactionService {
                                         producer,
                                         commit,
                                         clientVersion,
-                                        OptionalLong.of(fresh.value().producerId())))
+                                        OptionalLong.of(fresh.value().producerId()),
+                                        this::isDeleted))
                         : refused(next));
     }
 
