@@ -32,6 +32,7 @@ import io.millrace.model.write.IdempotentWrite;
 import io.millrace.model.write.OldTransaction;
 import io.millrace.model.write.Overwrite;
 import io.millrace.model.write.PlainWrite;
+import io.millrace.model.write.ReadProcessWrite;
 import io.millrace.model.write.Redrive;
 import io.millrace.model.write.Schedule;
 import io.millrace.model.write.Tombstone;
@@ -62,6 +63,7 @@ final class Actions {
             new Listed("tombstone", 50, 4, new Tombstone()),
             new Listed("transaction", 60, 8, new Transaction()),
             new Listed("old-transaction", 40, 6, new OldTransaction()),
+            new Listed("pipeline", 25, 3, new ReadProcessWrite()),
             new Listed("schedule", 20, 2, new Schedule()),
             new Listed("create", 20, 1, new Create()),
             new Listed("restore", 40, 3, new Restore()),

@@ -18,7 +18,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
  */
 public final class Restore implements Action {
     /** The states that the model can follow through a deletion. Views, tables, mirrors, schedules and share groups end or fail with their topic. */
-    private static final String SURVIVING_STATES = "idempotent|plain|.*-txn.*|group|http-group|stream-.*";
+    private static final String SURVIVING_STATES = "idempotent|plain|pipeline|.*-txn.*|group|http-group|stream-.*";
 
     @Override
     public void run(Life life, Random random) throws Exception {
@@ -42,11 +42,10 @@ public final class Restore implements Action {
             Life.expect(plan.getJsonArray("missing").isEmpty(), plan);
         });
 
-        List<TransactionSession> sessions = life.states().values().stream()
+        life.states().values().stream()
                 .filter(TransactionSession.class::isInstance)
                 .map(TransactionSession.class::cast)
-                .toList();
-        sessions.forEach(TransactionSession::onDeleted);
+                .forEach(TransactionSession::onDeleted);
         if (random.nextInt(3) == 0) {
             life.log("another topic has the name");
             life.createTemporary(new NewTopic(life.topic(), life.model().partitionCount(), (short) 1));
@@ -56,7 +55,6 @@ public final class Restore implements Action {
 
         life.log("restored " + http.post(path, Map.of()).body().replaceFirst(".*\"missing\":", ""));
         awaitOnAllBrokers(life, true);
-        sessions.forEach(TransactionSession::onRestored);
     }
 
     private static void delete(Life life) {
@@ -66,10 +64,14 @@ public final class Restore implements Action {
     }
 
     static void awaitOnAllBrokers(Life life, boolean exists) {
+        awaitOnAllBrokers(life, life.topic(), exists);
+    }
+
+    public static void awaitOnAllBrokers(Life life, String topic, boolean exists) {
         for (int broker : life.brokers().ids()) {
             life.retry("every broker learns whether the topic exists", () -> {
                 MetadataResponseData metadata =
-                        FatJarCluster.toldBy(life.brokers().node(broker), List.of(life.topic()));
+                        FatJarCluster.toldBy(life.brokers().node(broker), List.of(topic));
                 Life.expect(exists == (metadata.topics().iterator().next().errorCode() == 0), metadata);
             });
         }

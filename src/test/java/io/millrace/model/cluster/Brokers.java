@@ -38,19 +38,16 @@ public final class Brokers implements AutoCloseable {
 
     private static final int STORE_ROUND_TRIP_MS = 80;
     private static final int MAX_THREAD_DUMPS = 2;
+
+    /** These only shorten waits. All other configs have their defaults. */
     private static final Map<String, String> CONFIGS = SmallInternalTopics.and(Map.ofEntries(
-            Map.entry("auto.create.topics.enable", "false"),
-            Map.entry("auto.leader.rebalance.enable", "false"),
             Map.entry("log.cleaner.backoff.ms", "200"),
             Map.entry("log.retention.check.interval.ms", "300"),
             Map.entry("remote.log.manager.task.interval.ms", "300"),
-            Map.entry("remote.backup.interval.ms", "-1"),
             Map.entry("group.initial.rebalance.delay.ms", "0"),
             Map.entry("group.share.assignment.interval.ms", "0"),
             Map.entry("group.share.min.heartbeat.interval.ms", "500"),
-            Map.entry("group.share.heartbeat.interval.ms", "500"),
-            Map.entry("group.share.delivery.count.limit", "10"),
-            Map.entry("http.searches.max", "100")));
+            Map.entry("group.share.heartbeat.interval.ms", "500")));
 
     private final Path home;
     private final List<Integer> ids;

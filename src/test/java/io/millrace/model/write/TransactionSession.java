@@ -71,21 +71,11 @@ public final class TransactionSession {
                 "markers are written", () -> Life.expect(life.offsets().end(partition) > end, partition)));
     }
 
-    /** Whether a transaction may survive the deletion depends on the log start offsets, which only the restored topic shows. */
+    /** The deletion of the topic must have aborted the open transaction. */
     public void onDeleted() {
-        if (!open.isEmpty() && describe().state() != TransactionState.ONGOING) {
-            expectAborted();
+        if (open.isEmpty()) {
+            return;
         }
-    }
-
-    /** The deletion must have aborted the open transaction, unless retention had removed all its records. */
-    public void onRestored() {
-        if (open.stream().anyMatch(message -> message.offset() >= life.offsets().start(message.partition()))) {
-            expectAborted();
-        }
-    }
-
-    private void expectAborted() {
         life.retry("a deletion aborts the open transactions", () -> {
             TransactionState state = describe().state();
             Life.expect(state == TransactionState.COMPLETE_ABORT, state);
