@@ -134,6 +134,14 @@ class SchedulesTest {
     }
 
     @Test
+    void rejectsACronItemThatWouldBeMisread() throws Exception {
+        create("misread", Map.of(), Map.of());
+
+        assertThat(rejection("misread", "k", "schedule-id=a", "deliver-cron=0 0 9 5L * *"))
+                .hasMessageContaining("'5L'");
+    }
+
+    @Test
     void cancelsRecordsWhoseTransactionIsStillOpen() throws Exception {
         create("open", Map.of(), Map.of());
         try (var transactional = Clients.producer(broker.bootstrap(), Map.of("transactional.id", "open"))) {

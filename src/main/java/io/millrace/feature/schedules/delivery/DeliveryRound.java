@@ -243,7 +243,10 @@ final class DeliveryRound {
     private void finish(ScheduledRecord record) {
         Repetition repetition = repetitions.get(record.due().offset());
         progress.add(new Progress.Entry(
-                record.due().offset(), repetition == null ? OptionalLong.empty() : repetition.nextAfter(nowMs)));
+                record.due().offset(),
+                repetition == null
+                        ? OptionalLong.empty()
+                        : repetition.nextAfterDelivery(record.due().dueMs(), nowMs)));
     }
 
     private void postpone(List<Rejected> records, OperationError error) {

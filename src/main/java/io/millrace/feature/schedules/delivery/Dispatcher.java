@@ -42,6 +42,7 @@ public final class Dispatcher {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
     private static final int MAX_WAITING_CANCELS = 1_000;
+    private static final int MAX_INHERITED_PER_RECORD = 2_500;
     private static final long MEMORY_WAIT_MS = 10;
 
     private final Partition partition;
@@ -59,7 +60,7 @@ public final class Dispatcher {
     private RepeatRateLimiter.Pause pause = RepeatRateLimiter.Pause.NONE;
     private long progressProducerId = RecordBatch.NO_PRODUCER_ID;
     private long progressOffset = -1;
-    private boolean cancelsGoFirst = true;
+    private boolean changesGoFirst = true;
 
     /** The local replica. {@code deliveryTimeoutMs} supplies the current value of that topic config. */
     public record Partition(
@@ -150,11 +151,12 @@ public final class Dispatcher {
         if (waitMs > 0 || firstDueMs > dueByMs) {
             loader.release();
         }
-        if (!cancels.isEmpty() && (cancelsGoFirst || waitMs > 0 || firstDueMs > dueByMs)) {
-            cancelsGoFirst = false;
-            return start(this::writeCancels);
+        boolean hasChanges = !cancels.isEmpty() || index.hasInheritedDueTimes();
+        if (hasChanges && (changesGoFirst || waitMs > 0 || firstDueMs > dueByMs)) {
+            changesGoFirst = false;
+            return start(this::writeChanges);
         }
-        cancelsGoFirst = true;
+        changesGoFirst = true;
         if (firstDueMs > dueByMs) {
             health.onIdle();
             return firstDueMs == NO_TIMER ? NO_TIMER : Math.max(0, firstDueMs - nowMs);
@@ -195,16 +197,17 @@ public final class Dispatcher {
                 });
     }
 
-    private Future<?> writeCancels() {
+    /** Writes the inherited due times and the waiting cancellations. */
+    private Future<?> writeChanges() {
         List<Cancel> waiting = List.copyOf(cancels);
         cancels.clear();
         List<Outcome<List<DueRecord>>> found = waiting.stream()
                 .map(cancel -> partition.index().canceledBy(cancel.request()))
                 .toList();
-        List<Progress.Entry> entries = found.stream()
+        List<Progress.Entry> entries = new ArrayList<>(partition.index().inheritedDueTimes(MAX_INHERITED_PER_RECORD));
+        found.stream()
                 .flatMap(records -> records.<Stream<DueRecord>>fold(List::stream, error -> Stream.empty()))
-                .map(due -> Progress.Entry.finished(due.offset()))
-                .toList();
+                .forEach(due -> entries.add(Progress.Entry.finished(due.offset())));
         return (entries.isEmpty() ? Future.succeededFuture() : appendProgress(entries)).onComplete(written -> {
             for (int index = 0; index < waiting.size(); index++) {
                 waiting.get(index)

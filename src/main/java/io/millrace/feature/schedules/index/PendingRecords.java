@@ -2,15 +2,21 @@ package io.millrace.feature.schedules.index;
 
 import io.millrace.common.file.PagedSet;
 import io.millrace.common.file.Pages;
+import io.millrace.feature.schedules.timing.ScheduleHeaders;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pending records of one partition, by offset, by due time and by ID. An ID is represented by 128 bits of its hash.
@@ -29,6 +35,10 @@ public final class PendingRecords {
     /** (upper half of the hash, offset) */
     private final PagedSet byId;
 
+    /** (offset, hash of the declaration), only for records that repeat */
+    private final PagedSet declarations;
+
+    private final Redeclarations redeclarations;
     private final MessageDigest digest = sha256();
 
     record IdHash(long upper, long lower) {}
@@ -38,6 +48,8 @@ public final class PendingRecords {
         byDue = new PagedSet(pages, 2);
         idByOffset = new PagedSet(pages, 3);
         byId = new PagedSet(pages, 2);
+        declarations = new PagedSet(pages, 2);
+        redeclarations = new Redeclarations(pages);
     }
 
     public long count() {
@@ -81,19 +93,37 @@ public final class PendingRecords {
         return entry == null ? Long.MAX_VALUE : entry[0];
     }
 
-    /** Adds a record. Of two records with the same ID, the one with the higher offset remains. */
-    void add(long offset, long dueMs, Optional<String> id) throws IOException {
+    Redeclarations redeclarations() {
+        return redeclarations;
+    }
+
+    /**
+     * Adds a record. Of two records with the same ID, the one with the higher offset remains. If they have the same declaration, it
+     * inherits the other's due time.
+     *
+     * @param declaration the result of {@link #hashDeclaration} if the record repeats
+     */
+    void add(long offset, long ownDueMs, Optional<String> id, OptionalLong declaration) throws IOException {
+        long dueMs = ownDueMs;
         if (id.isPresent()) {
             IdHash hash = hash(id.get());
             long other = offsetOf(hash);
             if (other > offset) {
                 return; // This record's transaction was committed after the other record had been appended.
             }
-            if (other >= 0) {
+            long[] declared = declaration.isPresent() ? declarations.find(other) : null;
+            if (declared != null && declared[1] == declaration.getAsLong()) {
+                dueMs = at(other).orElseThrow().dueMs();
+                redeclarations.link(other, offset);
+                removeEntries(other);
+            } else if (other >= 0) {
                 remove(other);
             }
             idByOffset.add(offset, hash.upper(), hash.lower());
             byId.add(hash.upper(), offset);
+        }
+        if (declaration.isPresent()) {
+            declarations.add(offset, declaration.getAsLong());
         }
         dueByOffset.add(offset, dueMs);
         byDue.add(dueMs, offset);
@@ -101,24 +131,42 @@ public final class PendingRecords {
 
     /** Removes the record at an offset, if it is pending. */
     void remove(long offset) {
-        removeDue(offset);
+        if (removeEntries(offset)) {
+            redeclarations.settle(offset);
+        }
+    }
+
+    private boolean removeEntries(long offset) {
         long[] id = idByOffset.find(offset);
         if (id != null) {
             idByOffset.remove(offset, id[1]);
             byId.remove(id[1], offset);
+            long[] declared = declarations.find(offset);
+            if (declared != null) {
+                declarations.remove(offset, declared[1]);
+            }
         }
+        return removeDue(offset);
     }
 
-    /** Changes the due time of the record at an offset, if it is pending. */
+    /** Returns the pending record at an offset, or the one that has inherited its due time. */
+    Optional<DueRecord> atOrInheritedFrom(long offset) {
+        return at(redeclarations.latest(offset));
+    }
+
+    /** Changes the due time of {@link #atOrInheritedFrom} an offset. A delivery can end after its record was declared again. */
     void reschedule(long offset, long dueMs) throws IOException {
-        if (removeDue(offset)) {
-            dueByOffset.add(offset, dueMs);
-            byDue.add(dueMs, offset);
+        long latest = redeclarations.latest(offset);
+        redeclarations.settle(offset);
+        if (removeDue(latest)) {
+            dueByOffset.add(latest, dueMs);
+            byDue.add(dueMs, latest);
         }
     }
 
     void clear() {
-        List.of(dueByOffset, byDue, idByOffset, byId).forEach(PagedSet::clear);
+        List.of(dueByOffset, byDue, idByOffset, byId, declarations).forEach(PagedSet::clear);
+        redeclarations.clear();
     }
 
     private boolean removeDue(long offset) {
@@ -146,6 +194,27 @@ public final class PendingRecords {
     IdHash hash(String id) {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(id.getBytes(StandardCharsets.UTF_8)));
         return new IdHash(hash.getLong(), hash.getLong());
+    }
+
+    /** Hashes a record's key, value and timing. Other headers, such as those of a tracer, can differ each time that it is declared. */
+    long hashDeclaration(RecordReader record, List<RecordHeader> headers) {
+        update(record.key());
+        update(record.value());
+        headers.stream()
+                .filter(header -> ScheduleHeaders.isTiming(header.key()))
+                .sorted(Comparator.comparing(RecordHeader::key))
+                .forEach(header -> {
+                    update(StandardCharsets.UTF_8.encode(header.key()));
+                    update(header.value());
+                });
+        return ByteBuffer.wrap(digest.digest()).getLong();
+    }
+
+    private void update(@Nullable ByteBuffer field) {
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, field == null ? -1 : field.remaining()));
+        if (field != null) {
+            digest.update(field.duplicate());
+        }
     }
 
     private static MessageDigest sha256() {

@@ -21,13 +21,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /**
  * Follows the committed part of a partition's log, and tracks which of its records are pending. Every replica has one.
  * A transaction is applied at its commit marker, so an open one delays no other records.
  *
  * <p>Invariant: whether a record is pending depends only on records with higher offsets. A log therefore yields the same
- * state after any prefix of it has lost records that are not {@linkplain #isLive live}.
+ * state after any prefix of it has lost records that are not {@linkplain #isLive live}. A due time that a record has inherited is the
+ * exception, so its source stays live until the leader has stored it ({@link #inheritedDueTimes}).
  *
  * <p>Confined to one thread, except for the methods marked <em>any thread</em>. The lock is for the log cleaner.
  */
@@ -99,6 +101,19 @@ public final class ScheduleIndex implements LiveRecords {
                         || (id.isPresent() && offset < early.canceledBefore(pending.hash(id.get()))));
     }
 
+    /** Returns whether {@link #inheritedDueTimes} has any. */
+    public boolean hasInheritedDueTimes() {
+        return !pending.redeclarations().isEmpty();
+    }
+
+    /** Returns some of the due times that no progress record has yet, although they do not follow from their own records. */
+    public List<Progress.Entry> inheritedDueTimes(int limit) {
+        return LongStream.of(pending.redeclarations().lastSuccessors(limit))
+                .mapToObj(offset -> new Progress.Entry(
+                        offset, OptionalLong.of(pending.at(offset).orElseThrow().dueMs())))
+                .toList();
+    }
+
     /** Returns the offset of the next batch to read. */
     public long position() {
         return position;
@@ -133,6 +148,7 @@ public final class ScheduleIndex implements LiveRecords {
         try {
             return record.offset() >= decidedOffset
                     || pending.at(record.offset()).isPresent()
+                    || pending.redeclarations().hasSuccessor(record.offset())
                     || (progress.isPresent()
                             && (isInFuture(record.timestampMs())
                                     || progress.get().entries().stream().anyMatch(this::isCurrent)));
@@ -143,7 +159,7 @@ public final class ScheduleIndex implements LiveRecords {
 
     private boolean isCurrent(Progress.Entry entry) {
         return entry.nextDueMs().isPresent()
-                && pending.at(entry.offset())
+                && pending.atOrInheritedFrom(entry.offset())
                         .filter(due -> due.dueMs() == entry.nextDueMs().getAsLong())
                         .isPresent();
     }
@@ -184,9 +200,13 @@ public final class ScheduleIndex implements LiveRecords {
         lock.lock();
         try {
             applyAll(batches, maxBytes);
-            decidedOffset = openTransactions.firstOffset().orElse(position);
-            early.dropBefore(decidedOffset);
-            firstNeededOffset = Math.min(decidedOffset, pending.firstOffset());
+            long firstOpenOffset = openTransactions.firstOffset().orElse(position);
+            early.dropBefore(firstOpenOffset);
+            // A cleaner that kept a predecessor but removed its successor would bring it back.
+            Redeclarations redeclarations = pending.redeclarations();
+            decidedOffset = Math.min(firstOpenOffset, redeclarations.firstSuccessor());
+            firstNeededOffset =
+                    Math.min(Math.min(decidedOffset, pending.firstOffset()), redeclarations.firstPredecessor());
         } finally {
             lock.unlock();
         }
@@ -275,8 +295,9 @@ public final class ScheduleIndex implements LiveRecords {
             throws IOException, CorruptRecordException {
         for (Progress.Entry entry : progress.entries()) {
             if (entry.nextDueMs().isPresent()) {
-                DueRecord next = new DueRecord(entry.nextDueMs().getAsLong(), entry.offset());
-                boolean keep = trust(appendTimeMs) || pending.at(entry.offset()).isEmpty();
+                DueRecord next = new DueRecord(
+                        entry.nextDueMs().getAsLong(), pending.redeclarations().latest(entry.offset()));
+                boolean keep = trust(appendTimeMs) || pending.at(next.offset()).isEmpty();
                 pending.reschedule(entry.offset(), keep ? next.dueMs() : correctedDueMs(next));
             } else {
                 remove(entry.offset(), openOffset);
@@ -291,10 +312,13 @@ public final class ScheduleIndex implements LiveRecords {
         long offset = record.offset();
         Optional<String> id = Optional.empty();
         if (!(parsed instanceof Outcome.Done<Instruction> done)) {
-            add(offset, record.timestampMs(), id); // Delivery writes it to the DLQ.
+            add(offset, record.timestampMs(), id, OptionalLong.empty()); // Delivery writes it to the DLQ.
         } else if (done.value() instanceof Instruction.Deliver deliver) {
             id = deliver.id();
-            add(offset, dueMs(record, headers, deliver), id);
+            OptionalLong declaration = deliver.repetition().isPresent()
+                    ? OptionalLong.of(pending.hashDeclaration(record, headers))
+                    : OptionalLong.empty();
+            add(offset, dueMs(record, headers, deliver), id, declaration);
         } else if (done.value() instanceof Instruction.CancelId cancel) {
             id = Optional.of(cancel.id());
             pendingOf(cancel).filter(due -> due.offset() < offset).ifPresent(due -> pending.remove(due.offset()));
@@ -335,8 +359,8 @@ public final class ScheduleIndex implements LiveRecords {
     }
 
     /** A record that was canceled before its commit still replaces an earlier one. */
-    private void add(long offset, long dueMs, Optional<String> id) throws IOException {
-        pending.add(offset, dueMs, id);
+    private void add(long offset, long dueMs, Optional<String> id, OptionalLong declaration) throws IOException {
+        pending.add(offset, dueMs, id, declaration);
         if (isCanceledEarly(offset, id)) {
             pending.remove(offset);
         }

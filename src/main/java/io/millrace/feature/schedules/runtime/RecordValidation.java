@@ -156,7 +156,11 @@ public final class RecordValidation implements ScheduleValidator {
             return Optional.of(
                     "The target topic " + rules.settings().target() + " is compacted, so the record needs a key.");
         }
-        return rules.targetError().or(() -> delayError(deliver, rules)).or(() -> partitionError(headers, rules));
+        return deliver.repetition()
+                .flatMap(Repetition::unsupported)
+                .or(rules::targetError)
+                .or(() -> delayError(deliver, rules))
+                .or(() -> partitionError(headers, rules));
     }
 
     private static Optional<String> partitionError(List<RecordHeader> headers, Rules rules) {

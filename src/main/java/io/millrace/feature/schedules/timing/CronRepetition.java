@@ -19,13 +19,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The times of a cron expression in a time zone. Many records usually share an expression, so instances are cached,
  * and each remembers its last result. Thread-safe because that result is published as one immutable value.
  */
 final class CronRepetition implements Repetition {
+    private static final Logger log = LoggerFactory.getLogger(CronRepetition.class);
     private static final int MAX_CHARS = 256;
     private static final int MAX_CACHED = 1_000;
     private static final CronParser FIVE_FIELDS =
@@ -36,18 +40,31 @@ final class CronRepetition implements Repetition {
 
     private final String expression;
     private final ZoneId zone;
-    private final ExecutionTime times;
+    private final Function<ZonedDateTime, Optional<ZonedDateTime>> times;
+    private final Optional<String> unsupported;
     private final boolean hasFixedHours;
     private volatile Gap lastGap = new Gap(0, 0);
 
     /** A period without a due time, which ends at one. */
     private record Gap(long fromMs, long nextMs) {}
 
-    private CronRepetition(String expression, ZoneId zone, ExecutionTime times) {
+    /** @param parsed evaluates names such as {@code @daily}, and the unsupported expressions that stored records may have */
+    private CronRepetition(String expression, ZoneId zone, ExecutionTime parsed) {
         this.expression = expression;
         this.zone = zone;
-        this.times = times;
         String[] fields = expression.split("\\s+", -1);
+        Function<ZonedDateTime, Optional<ZonedDateTime>> chosen = after -> nextOf(parsed, after);
+        Optional<String> problem = Optional.empty();
+        try {
+            if (fields.length > 1) {
+                CronCalendar calendar = new CronCalendar(fields);
+                chosen = after -> calendar.next(after.toLocalDateTime()).map(time -> time.atZone(after.getZone()));
+            }
+        } catch (CronCalendar.UnsupportedItemException item) {
+            problem = Optional.of("The " + DelayHeaders.CRON + " value '" + expression + "' " + item.getMessage());
+        }
+        this.times = chosen;
+        this.unsupported = problem;
         this.hasFixedHours = fields.length == 1
                 ? !expression.equalsIgnoreCase("@hourly")
                 : !fields[fields.length - 4].startsWith("*");
@@ -152,7 +169,21 @@ final class CronRepetition implements Repetition {
     }
 
     private Optional<Instant> nextAt(Instant after, ZoneOffset offset) {
-        return times.nextExecution(after.atZone(offset)).map(ZonedDateTime::toInstant);
+        return times.apply(after.atZone(offset)).map(ZonedDateTime::toInstant);
+    }
+
+    private Optional<ZonedDateTime> nextOf(ExecutionTime parsed, ZonedDateTime after) {
+        try {
+            return parsed.nextExecution(after);
+        } catch (IllegalArgumentException | DateTimeException unusable) {
+            log.debug("The cron expression '{}' has no time after {}", expression, after, unusable);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<String> unsupported() {
+        return unsupported;
     }
 
     @Override

@@ -179,7 +179,7 @@ public final class ScheduleHeaders {
                         "is less than " + MIN_INTERVAL_MS + " ms. A number without a unit is in milliseconds.");
             }
             long firstMs = start.orElse(appendTimeMs + intervalMs);
-            Repetition repetition = new Repetition.Every(firstMs, intervalMs);
+            Repetition repetition = new Repetition.Every(firstMs, intervalMs, !values.containsKey(AT));
             return new Instruction.Deliver(
                     id,
                     repetition.nextAfter(Math.max(firstMs, appendTimeMs) - 1).orElseThrow(),

@@ -26,6 +26,9 @@ class CronRepetitionTest {
         "0 9 * * 7-1, 2030-02-03T09:00:00Z",
         "0 9 * * 0-7, 2030-02-01T09:00:00Z",
         "0 9 1 NOV-FEB *, 2030-02-01T09:00:00Z",
+        "'0 0 9 15,L 3 *', 2030-03-15T09:00:00Z",
+        "'0 0 9 30,L * *', 2030-02-28T09:00:00Z",
+        "0 0 9 31W * *, 2030-03-29T09:00:00Z",
         "0 0 9 L-2 * *, 2030-02-26T09:00:00Z"
     })
     void findsTheNextTimeAfterAThursday(String expression, Instant next) throws Exception {
