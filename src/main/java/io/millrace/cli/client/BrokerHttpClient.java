@@ -34,7 +34,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,10 +84,18 @@ public final class BrokerHttpClient {
      * @param settings Kafka client settings
      */
     BrokerHttpClient(String address, Map<String, String> settings, OutageWarnings warnings, WaitPolicy waitPolicy) {
-        this(address, settings, System.getenv(), warnings, waitPolicy);
+        this(address, settings, environmentWithoutToken(), warnings, waitPolicy);
     }
 
-    private BrokerHttpClient(
+    /** A token is for applications. It must not replace the profile of an operator who has one in the same shell. */
+    private static Map<String, String> environmentWithoutToken() {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.remove(HttpCredentials.TOKEN_VARIABLE);
+        return environment;
+    }
+
+    /** @param environment the variables that can provide credentials */
+    BrokerHttpClient(
             String address,
             Map<String, String> settings,
             Map<String, String> environment,
@@ -147,6 +155,11 @@ public final class BrokerHttpClient {
         return new BrokerHttpClient(this, limit);
     }
 
+    /** Returns whether requests carry an API token, which is valid only for the application API. */
+    public boolean usesToken() {
+        return credentials.filter(HttpCredentials::isToken).isPresent();
+    }
+
     private URI uri() {
         try {
             URI node = URI.create(address);
@@ -200,10 +213,7 @@ public final class BrokerHttpClient {
         if (!body.isEmpty()) {
             request.header("Content-Type", "application/json");
         }
-        credentials.ifPresent(known -> {
-            byte[] bytes = known.userInfo().reveal().getBytes(StandardCharsets.UTF_8);
-            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
-        });
+        credentials.ifPresent(known -> request.header("Authorization", known.authorization()));
         return request.build();
     }
 

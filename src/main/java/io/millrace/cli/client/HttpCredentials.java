@@ -5,6 +5,8 @@ import static java.util.function.Predicate.not;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Secret;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,17 +16,31 @@ import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user name and password for a broker's HTTP API. Immutable.
+ * The user name and password, or the API token, for a broker's HTTP API. Immutable.
  *
- * @param userInfo the user name and password, separated by a colon
+ * @param userInfo the user name and password, separated by a colon, or the token
  * @param origin the source of the credentials, for messages
  */
-record HttpCredentials(Secret userInfo, String origin) {
+record HttpCredentials(Secret userInfo, String origin, boolean isToken) {
     /** Every local user can read a command line, but only the owner and root can read the environment. */
     static final String ENV_VARIABLE = "MILLRACE_LOGIN";
 
+    static final String TOKEN_VARIABLE = "MILLRACE_TOKEN";
+
     /** The name used by Confluent's schema registry clients. */
     private static final String USER_INFO = "basic.auth.user.info";
+
+    HttpCredentials(Secret userInfo, String origin) {
+        this(userInfo, origin, false);
+    }
+
+    /** Returns the value of the {@code Authorization} header. */
+    String authorization() {
+        return isToken
+                ? "Bearer " + userInfo.reveal()
+                : "Basic "
+                        + Base64.getEncoder().encodeToString(userInfo.reveal().getBytes(StandardCharsets.UTF_8));
+    }
 
     /**
      * Finds the credentials for an address: in the URL, else in the environment, else in the Kafka client file. If the
@@ -44,6 +60,7 @@ record HttpCredentials(Secret userInfo, String origin) {
         }
         List<HttpCredentials> known = Stream.of(
                         given(environment.get(ENV_VARIABLE), "the environment variable " + ENV_VARIABLE),
+                        token(environment.get(TOKEN_VARIABLE)),
                         given(settings.get(USER_INFO), USER_INFO),
                         isPrivate(node) ? fromSasl(settings) : Optional.<HttpCredentials>empty())
                 .flatMap(Optional::stream)
@@ -63,6 +80,20 @@ record HttpCredentials(Secret userInfo, String origin) {
                         CommandFailure.usage("Cannot prompt for the password of " + name + " without a terminal. Set "
                                 + ENV_VARIABLE + "=" + name + ":PASSWORD, or use --command-config."));
         return new HttpCredentials(Secret.of(name + ":" + password), "the password prompt");
+    }
+
+    private static Optional<HttpCredentials> token(@Nullable String text) {
+        String origin = "the environment variable " + TOKEN_VARIABLE;
+        return Optional.ofNullable(text)
+                .map(String::strip)
+                .filter(not(String::isEmpty))
+                .map(token -> {
+                    if (!token.matches("\\p{Graph}+")) {
+                        throw CommandFailure.usage(
+                                "Invalid token in " + origin + ". Set it to the output of 'millrace token create'.");
+                    }
+                    return new HttpCredentials(Secret.of(token), origin, true);
+                });
     }
 
     private static Optional<HttpCredentials> given(@Nullable String userInfo, String origin) {

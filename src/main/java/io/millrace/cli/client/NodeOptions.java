@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,14 +43,14 @@ public final class NodeOptions implements ConnectionOptions {
     public Optional<String> conflictWith(Profile profile) {
         return configFile
                 .map(file -> "--command-config " + file)
-                .or(() -> address.filter(given -> !profile.hasHttp(given))
+                .or(() -> address.filter(given -> !split(given).stream().allMatch(profile::hasHttp))
                         .map(given -> "--http " + Redaction.ofAddress(given)));
     }
 
     @Override
     public String use(Profile profile) {
-        profileAddresses = address.isEmpty() ? profile.httpAddresses() : List.of();
-        String used = address.orElseGet(profile::requireHttp);
+        profileAddresses = address.map(NodeOptions::split).orElseGet(profile::httpAddresses);
+        String used = address.isPresent() ? profileAddresses.getFirst() : profile.requireHttp();
         address = Optional.of(used);
         configFile = Optional.of(profile.file());
         return used;
@@ -69,23 +70,28 @@ public final class NodeOptions implements ConnectionOptions {
     public BrokerHttpClient httpClient() {
         BrokerHttpClient known = httpClient;
         if (known == null) {
-            known = newClient(address.orElse(DEFAULT_ADDRESS));
+            known = new BrokerHttpClient(address.orElse(DEFAULT_ADDRESS), settings(), warnings, waitPolicy);
             httpClient = known;
         }
         return known;
     }
 
-    /** Returns a client for each address of the profile, or of a list in {@code --http}. A password can contain commas. */
+    /** Returns a client for each address of the profile, or of a list in {@code --http}. They use an API token in the environment. */
     public List<BrokerHttpClient> httpClients() {
-        String given = address.orElse(DEFAULT_ADDRESS);
-        List<String> addresses = profileAddresses.isEmpty()
-                ? List.of(given.split(given.contains("@") ? ",(?=\\s*https?://)" : ",", -1))
-                : profileAddresses;
-        return addresses.stream().map(String::strip).map(this::newClient).toList();
+        List<String> addresses = profileAddresses.isEmpty() ? split(address.orElse(DEFAULT_ADDRESS)) : profileAddresses;
+        return addresses.stream()
+                .map(target -> new BrokerHttpClient(target, settings(), System.getenv(), warnings, waitPolicy))
+                .toList();
     }
 
-    private BrokerHttpClient newClient(String target) {
-        return new BrokerHttpClient(
-                target, configFile.map(ClientSettings::load).orElse(Map.of()), warnings, waitPolicy);
+    /** A password can contain commas. */
+    static List<String> split(String addresses) {
+        return Stream.of(addresses.split(addresses.contains("@") ? ",(?=\\s*https?://)" : ",", -1))
+                .map(String::strip)
+                .toList();
+    }
+
+    private Map<String, String> settings() {
+        return configFile.map(ClientSettings::load).orElse(Map.of());
     }
 }

@@ -64,8 +64,7 @@ public record Profile(String name, Path file, Map<String, String> settings) {
     }
 
     List<String> httpAddresses() {
-        return http().map(list -> List.of(list.split("\\s*,\\s*(?=https?://)", -1)))
-                .orElse(List.of());
+        return http().map(NodeOptions::split).orElse(List.of());
     }
 
     private static String origin(String address) {

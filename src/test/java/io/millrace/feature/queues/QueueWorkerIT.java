@@ -6,17 +6,24 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.OAuthNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +67,11 @@ class QueueWorkerIT {
     }
 
     private ChildProcess work(String queue, String script, String... more) throws IOException {
+        return work(List.of(), queue, script, more);
+    }
+
+    /** @param launcher the words before the worker's command line */
+    private ChildProcess work(List<String> launcher, String queue, String script, String... more) throws IOException {
         Path program = Files.writeString(
                 dir.resolve(queue + ".sh"), script.startsWith("#!") ? script : "#!/bin/sh\n" + script);
         assertThat(program.toFile().setExecutable(true)).isTrue();
@@ -75,7 +87,12 @@ class QueueWorkerIT {
                 "--http",
                 DOWN + "," + node.http());
         return ChildProcess.start(
-                "the worker", Stream.concat(command.stream(), Stream.of(more)).toList(), dir, Map.of());
+                "the worker",
+                Stream.of(launcher, command, List.of(more))
+                        .flatMap(List::stream)
+                        .toList(),
+                dir,
+                Map.of());
     }
 
     private JsonObject counts(String queue) {
@@ -103,12 +120,12 @@ class QueueWorkerIT {
 
             assertThat(worker.terminate(Await.PATIENCE)).isZero();
             assertThat(dir.resolve("exact.in")).hasBinaryContent(job);
-            assertThat(worker.stdout()).contains("exact-0-0 1 @exact.sh $(id)");
+            assertThat(worker.stdout()).containsPattern("exact-0-0\\.[\\w-]{8} 1 @exact.sh \\$\\(id\\)");
         }
     }
 
     @Test
-    void keepsTheEndOfTheErrorOutputOfACommandThatIgnoresItsInput() throws Exception {
+    void keepsTheExitCodeAndBothEndsOfTheErrorOutputOfACommandThatIgnoresItsInput() throws Exception {
         create("noisy", new byte[500_000]);
 
         try (ChildProcess worker =
@@ -122,6 +139,7 @@ class QueueWorkerIT {
                     jobs -> !jobs.isEmpty());
 
             assertThat(failed.getJsonObject(0).getString("error"))
+                    .startsWith("The command exited with code 3.\n1\n2\n")
                     .endsWith("30000\nno route")
                     .hasSizeLessThan(2_001);
             assertThat(worker.terminate(Await.PATIENCE)).isZero();
@@ -139,12 +157,7 @@ class QueueWorkerIT {
 
             assertThat(worker.stderr()).contains("no-such-interpreter");
             assertThat(counts("broken").getMap()).containsEntry("waiting", 1).containsEntry("locked", 0);
-            assertThat(http.post("/api/v1/topics/broken/queues/broken/receive", "{}")
-                            .json()
-                            .getJsonArray("records")
-                            .getJsonObject(0)
-                            .getInteger("delivery_count"))
-                    .isEqualTo(1);
+            assertThat(receive("broken").getInteger("delivery_count")).isEqualTo(1);
         }
     }
 
@@ -168,28 +181,259 @@ class QueueWorkerIT {
     }
 
     @Test
-    void releasesAJobThatOutlastsTheStopTimeout() throws Exception {
+    void aJobThatOutlastsTheStopTimeoutCleansUpAndKeepsItsAttempt() throws Exception {
         create("endless", new byte[1]);
 
-        try (ChildProcess worker = work(
-                "endless",
-                "sleep 600 & echo $! >pid.tmp; mv pid.tmp endless.pid; wait",
-                "--stop-timeout",
-                "3s",
-                "--",
-                "./endless.sh")) {
+        try (ChildProcess worker = work("endless", """
+                sh -c 'trap "sleep 0.5; touch endless.cleaned; exit" TERM; sleep 600 & echo $! >pid.tmp; mv pid.tmp endless.pid; wait' &
+                trap 'exit 0' TERM
+                wait""", "--stop-timeout", "1s", "--", "./endless.sh")) {
             awaitFile("endless.pid");
 
             assertThat(worker.terminate(Await.PATIENCE)).isZero();
             assertThat(counts("endless").getMap()).containsEntry("locked", 0).containsEntry("done", 0);
-            long pid =
-                    Long.parseLong(Files.readString(dir.resolve("endless.pid")).strip());
-            Await.until(
-                    "the command's child has ended",
-                    () -> ProcessHandle.of(pid)
-                            .flatMap(child -> child.info().command())
-                            .isEmpty());
+            assertThat(dir.resolve("endless.cleaned")).exists();
+            awaitEnd("endless.pid");
+            assertThat(receive("endless").getInteger("delivery_count")).isEqualTo(1);
         }
+    }
+
+    private void awaitEnd(String pidFile) throws IOException {
+        long pid = Long.parseLong(Files.readString(dir.resolve(pidFile)).strip());
+        Await.until(
+                "the command's child has ended",
+                () -> ProcessHandle.of(pid)
+                        .flatMap(child -> child.info().command())
+                        .isEmpty());
+    }
+
+    private JsonObject receive(String queue) {
+        return http.post("/api/v1/topics/" + queue + "/queues/" + queue + "/receive", "{}")
+                .json()
+                .getJsonArray("records")
+                .getJsonObject(0);
+    }
+
+    @Test
+    @Tag("linux")
+    void theJobsOfAKilledWorkerEnd() throws Exception {
+        create("orphan", new byte[1]);
+
+        // The input arrives after the job has been registered.
+        try (ChildProcess worker = work(
+                "orphan",
+                "cat >/dev/null; sleep 600 & echo $! >orphan.tmp; mv orphan.tmp orphan.pid; wait",
+                "--",
+                "./orphan.sh")) {
+            awaitFile("orphan.pid");
+
+            worker.kill();
+
+            awaitEnd("orphan.pid");
+        }
+    }
+
+    @Test
+    @Tag("linux")
+    void failsAJobThatExceedsItsTimeoutOrIsKilled() throws Exception {
+        create("limit", "slow".getBytes(StandardCharsets.UTF_8));
+        http.send("POST", "/api/v1/topics/limit/records", "application/octet-stream", new byte[] {'k'});
+
+        try (ChildProcess worker = work(
+                "limit",
+                "trap 'exit 0' TERM; echo warning >&2; [ $(cat) = slow ] || kill -9 $$; sleep 600 & wait",
+                "--timeout",
+                "1s",
+                "--",
+                "./limit.sh")) {
+            Await.until("both jobs have failed", () -> counts("limit").getInteger("failed") == 2);
+
+            assertThat(http.get("/api/v1/topics/limit/queues/limit/failed")
+                            .json()
+                            .encode())
+                    .as(worker.story())
+                    .contains("exceeded the --timeout", "signal 9 (SIGKILL).\\nwarning");
+            assertThat(counts("limit").getInteger("done")).isZero();
+        }
+    }
+
+    @Test
+    @Tag("linux")
+    void passesTextIntactWithoutALocaleAndUsesTheAddressesOfAProfile() throws Exception {
+        http.send("PUT", "/admin/queues/text", "application/json", "{}");
+        http.post(
+                "/api/v1/topics/text/batch",
+                "{\"records\":[{\"key\":\"Åse\",\"value\":1,\"headers\":{\"ü\":\"東京\"}}]}");
+        Files.writeString(dir.resolve("both.properties"), "http.address=http://" + DOWN + "," + node.http());
+        // The shell writes the bytes, because this JVM may have no locale either.
+        String launcher = "word=$(printf 'Gr\\303\\274\\303\\237e'); cp text.sh $word.sh;"
+                + " WORD=$word LC_ALL=C MILLRACE_PROFILE_DIR=. exec \"$@\" ./$word.sh $word";
+
+        try (ChildProcess worker = work(
+                List.of("sh", "-c", launcher, "sh"),
+                "text",
+                "echo \"$1 $WORD $JOB_KEY $JOB_HEADERS\" >text.out",
+                "--profile",
+                "both",
+                "--")) {
+            Await.until(
+                    "the job is done", () -> !worker.isAlive() || counts("text").getInteger("done") == 1);
+
+            assertThat(dir.resolve("text.out"))
+                    .as(worker.story())
+                    .content(StandardCharsets.UTF_8)
+                    .isEqualTo("Grüße Grüße Åse {\"ü\":\"東京\"}\n");
+        }
+    }
+
+    @Test
+    void aRecreatedQueueHasAnotherTopicId() {
+        create("again", new byte[1]);
+        String first = receive("again").getString("topic_id");
+        assertThat(http.send("DELETE", "/admin/queues/again", "application/json", "")
+                        .status())
+                .isEqualTo(200);
+
+        create("again", new byte[1]);
+
+        assertThat(receive("again").getString("topic_id")).isNotNull().isNotEqualTo(first);
+    }
+
+    @Test
+    void worksWithAnApiToken(@TempDir Path home) throws Exception {
+        try (OAuthNode secured = new OAuthNode(home, "share.coordinator.state.topic.num.partitions=1")) {
+            secured.change("PUT", "/admin/queues/guarded", Map.of());
+            secured.change("POST", "/api/v1/topics/guarded/records", Map.of("to", "ann"));
+            String token = secured.http()
+                    .send(
+                            "POST",
+                            "/admin/tokens",
+                            "application/json",
+                            """
+                            {"name":"worker","operations":["read"],"topics":["guarded"],"groups":["guarded"]}""",
+                            "Authorization",
+                            "Bearer " + OAuthNode.MINT.token("root", Map.of()))
+                    .json()
+                    .getString("token");
+            List<String> command = ChildProcess.smallJvm(
+                    "-Xmx128m",
+                    "-jar",
+                    FatJarNode.JAR.toString(),
+                    "queue",
+                    "work",
+                    "guarded",
+                    "--http",
+                    secured.http().uri().toString(),
+                    "--",
+                    "true");
+
+            try (ChildProcess worker =
+                    ChildProcess.start("the worker", command, dir, Map.of("MILLRACE_TOKEN", token))) {
+                Await.until(
+                        "the job is done",
+                        () -> !worker.isAlive() || worker.stderr().contains("done."));
+
+                assertThat(worker.stderr()).contains("attempt 1: done.");
+            }
+        }
+    }
+
+    /** Who gets which signal when a worker is replaced. */
+    private enum Deployment {
+        INT_TO_GROUP,
+        TERM_TO_PROCESS,
+        TERM_TO_GROUP,
+        TERM_TO_EVERY_PROCESS,
+        HUP_TO_GROUP,
+        TERM_TO_FIRST_PROCESS
+    }
+
+    @Test
+    @Tag("linux")
+    void deploymentsLeaveEveryJobDoneOnceAtItsFirstAttempt() throws Exception {
+        deploy("deployed", EnumSet.complementOf(EnumSet.of(Deployment.TERM_TO_FIRST_PROCESS)));
+    }
+
+    @Test
+    @Tag("root")
+    void stopsInOrderAndReapsOrphansAsTheFirstProcess() throws Exception {
+        deploy("first", EnumSet.of(Deployment.TERM_TO_FIRST_PROCESS));
+    }
+
+    /** {@code -Ddeployments=20} repeats each kind. The job leaves an orphan, and exits with 0 if a signal reaches it. */
+    private void deploy(String queue, Set<Deployment> kinds) throws Exception {
+        String script = """
+                trap 'exit 0' INT TERM HUP
+                (true &)
+                echo "$JOB_ID" >>$1.begun
+                until [ -e $1.go ]; do sleep 0.05; done
+                echo "$JOB_ID $JOB_ATTEMPT" >>$2.done""";
+        http.send("PUT", "/admin/queues/" + queue, "application/json", "{}");
+        int jobs = 0;
+        for (int round = 0; round < Integer.getInteger("deployments", 1); round++) {
+            for (Deployment kind : kinds) {
+                http.post("/api/v1/topics/" + queue + "/batch", "{\"records\":[{\"value\":1},{\"value\":2}]}");
+                jobs += 2;
+                String run = queue + jobs;
+                List<String> launcher = kind == Deployment.TERM_TO_FIRST_PROCESS
+                        ? List.of("unshare", "--pid", "--fork", "--mount-proc")
+                        : List.of("env", "--default-signal", "setsid");
+                Path begun = Files.createFile(dir.resolve(run + ".begun"));
+                try (ChildProcess worker = work(launcher, queue, script, "--", "./" + queue + ".sh", run, queue)) {
+                    Await.until("two jobs are running", () -> lines(begun).size() == 2);
+                    signal(kind, ProcessHandle.of(worker.pid()).orElseThrow());
+                    Await.until("the worker is stopping", () -> worker.stderr().contains("Stopping"));
+                    Files.createFile(dir.resolve(run + ".go"));
+                    assertThat(worker.awaitExit(Await.PATIENCE))
+                            .as(worker.story())
+                            .isZero();
+                    assertThat(worker.stderr().lines().filter(line -> line.endsWith("done.")))
+                            .as("%s: %s", kind, worker.story())
+                            .hasSize(kind == Deployment.TERM_TO_EVERY_PROCESS ? 0 : 2);
+                }
+            }
+        }
+        int all = jobs;
+        if (counts(queue).getInteger("done") < all) {
+            try (ChildProcess _ = work(queue, script, "--", "./" + queue + ".sh", queue + all, queue)) {
+                Await.until("all jobs are done", () -> counts(queue).getInteger("done") == all);
+            }
+        }
+        assertThat(lines(dir.resolve(queue + ".done")))
+                .hasSize(all)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.endsWith(" 1"));
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static void signal(Deployment kind, ProcessHandle started) throws Exception {
+        String pid = Long.toString(started.pid());
+        String arguments = switch (kind) {
+            case INT_TO_GROUP -> "-INT -" + pid;
+            case TERM_TO_PROCESS -> "-TERM " + pid;
+            case TERM_TO_GROUP -> "-TERM -" + pid;
+            case HUP_TO_GROUP -> "-HUP -" + pid;
+            // As systemd does: the main process, and then the others by age. Some have ended by then.
+            case TERM_TO_EVERY_PROCESS ->
+                started.descendants()
+                        .map(child -> Long.toString(child.pid()))
+                        .collect(Collectors.joining(" ", "-TERM " + pid + " ", " || true"));
+            case TERM_TO_FIRST_PROCESS -> {
+                ProcessHandle first = started.children().findFirst().orElseThrow();
+                Await.until(
+                        "only the watchdog and two jobs are left",
+                        () -> first.children().count() == 3);
+                yield "-TERM " + first.pid();
+            }
+        };
+        assertThat(ChildProcess.succeeds("sh", "-c", "kill " + arguments)).isTrue();
     }
 
     @Test

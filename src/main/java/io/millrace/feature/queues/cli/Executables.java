@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,9 @@ final class Executables {
     /** Returns why a program, or the interpreter in its first line, cannot be started. */
     static Optional<String> problem(String program, @Nullable String searchPath) {
         Optional<File> file = find(program, searchPath);
+        if (file.isEmpty() && !isCheckable(program, searchPath)) {
+            return Optional.empty();
+        }
         if (file.isEmpty()) {
             return Optional.of(
                     new File(program).isFile()
@@ -30,11 +34,18 @@ final class Executables {
                             : "no such program. Give the program and each argument as separate words after --.");
         }
         return interpreters(file.get()).stream()
-                .filter(interpreter -> find(interpreter, searchPath).isEmpty())
+                .filter(interpreter -> find(interpreter, searchPath).isEmpty() && isCheckable(interpreter, searchPath))
                 .findFirst()
                 .map(missing -> missing.endsWith("\r")
                         ? "its first line has a Windows line ending. Convert the file with dos2unix."
                         : "its interpreter " + missing + " is not installed.");
+    }
+
+    /** Without a locale, Java cannot open a path that is not ASCII, although the program can be started. */
+    private static boolean isCheckable(String program, @Nullable String searchPath) {
+        return Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8)
+                .newEncoder()
+                .canEncode(program.contains("/") ? program : program + searchPath);
     }
 
     private static Optional<File> find(String program, @Nullable String searchPath) {

@@ -1,19 +1,21 @@
 package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.Console;
+import io.millrace.common.SystemClock;
+import io.millrace.feature.queues.process.ExitStatus;
+import io.millrace.feature.queues.process.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,33 +25,25 @@ import org.slf4j.LoggerFactory;
  */
 final class JobProcess {
     private static final Logger log = LoggerFactory.getLogger(JobProcess.class);
-    private static final int MAX_REASON_BYTES = 2_000;
     private static final int MAX_LINE_BYTES = 8_192;
 
     /** A process that the command has left in the background can keep its output open. */
     private static final long OUTPUT_WAIT_MS = 1_000;
 
-    private static final long TERMINATION_WAIT_MS = 3_000;
+    private final ProcessTree processes;
+    private final ErrorExcerpt errors = new ErrorExcerpt();
+    private final List<Thread> readers;
 
-    private final Process process;
-    private final Thread errorReader;
-
-    /** The end of the error output. */
-    private volatile byte[] errorTail = new byte[0];
-
-    /** @param ownsOutput whether the command's standard output is the worker's, instead of going to its standard error */
-    JobProcess(List<String> command, Map<String, String> environment, byte[] input, Console console, boolean ownsOutput)
-            throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectOutput(ownsOutput ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
-        builder.environment().putAll(environment);
-        Process started = builder.start();
-        process = started;
-        start("job-input", () -> write(started.getOutputStream(), input));
-        if (!ownsOutput) {
-            start("job-output", () -> relay(started.getInputStream(), console, chunk -> {}));
-        }
-        errorReader = start("job-errors", () -> relay(started.getErrorStream(), console, this::keepTail));
+    /** @param ownsOutput whether the command's standard output goes to the worker's, instead of to its standard error */
+    JobProcess(ProcessTree processes, byte[] input, Console console, boolean ownsOutput) {
+        this.processes = processes;
+        start("job-input", () -> write(processes.input(), input));
+        Runnable output = ownsOutput
+                ? () -> copy(processes.output(), console)
+                : () -> relay(processes.output(), console, chunk -> {});
+        readers = List.of(
+                start("job-output", output),
+                start("job-errors", () -> relay(processes.errors(), console, errors::add)));
     }
 
     private static Thread start(String name, Runnable task) {
@@ -64,6 +58,19 @@ final class JobProcess {
             stdin.write(input);
         } catch (IOException closed) {
             log.debug("The command did not read all of its input. Its exit code decides", closed);
+        }
+    }
+
+    /** The command does not inherit the worker's output, because it would fail once the terminal or the pipeline's reader has gone. */
+    private static void copy(InputStream output, Console console) {
+        byte[] buffer = new byte[MAX_LINE_BYTES];
+        try (output) {
+            for (int count = output.read(buffer); count >= 0; count = output.read(buffer)) {
+                console.records().write(buffer, 0, count);
+                console.flush();
+            }
+        } catch (IOException closed) {
+            log.debug("The output of the command was closed", closed);
         }
     }
 
@@ -92,35 +99,23 @@ final class JobProcess {
         }
     }
 
-    private void keepTail(byte[] chunk) {
-        byte[] before = errorTail;
-        byte[] all = ByteBuffer.allocate(before.length + chunk.length)
-                .put(before)
-                .put(chunk)
-                .array();
-        errorTail = Arrays.copyOfRange(all, Math.max(0, all.length - MAX_REASON_BYTES), all.length);
-    }
-
-    boolean awaitExit(long timeoutMs) throws InterruptedException {
-        return process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
-    /** Returns why the job has failed, or empty if it is done. Call it after the exit. */
-    Optional<String> error() throws InterruptedException {
-        errorReader.join(OUTPUT_WAIT_MS);
-        if (process.exitValue() == 0) {
+    /** Returns empty if the command is still running after this time. */
+    Optional<ExitStatus> awaitExit(long timeoutMs) throws InterruptedException {
+        try {
+            return Optional.of(processes.exit().get(timeoutMs, TimeUnit.MILLISECONDS));
+        } catch (TimeoutException running) {
             return Optional.empty();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException("waiting for a process does not fail", impossible);
         }
-        String output = new String(errorTail, StandardCharsets.UTF_8).strip();
-        return Optional.of(output.isEmpty() ? "The command exited with code " + process.exitValue() + "." : output);
     }
 
-    /** Ends the command and the processes that it has started. */
-    void terminate() throws InterruptedException {
-        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
-        all.forEach(ProcessHandle::destroy);
-        awaitExit(TERMINATION_WAIT_MS);
-        all.forEach(ProcessHandle::destroyForcibly);
+    /** Waits for the rest of the output, and returns an excerpt of the error output. Call it after the exit. */
+    String drain() throws InterruptedException {
+        long deadlineMs = SystemClock.INSTANCE.monotonicMs() + OUTPUT_WAIT_MS;
+        for (Thread reader : readers) {
+            reader.join(Math.max(1, deadlineMs - SystemClock.INSTANCE.monotonicMs()));
+        }
+        return errors.text();
     }
 }

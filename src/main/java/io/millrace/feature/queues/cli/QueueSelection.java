@@ -42,7 +42,17 @@ final class QueueSelection {
             throw CommandFailure.usage(
                     "Set --topic to a topic of queue " + name + ": " + DisplayFormat.names(topics) + ".");
         }
-        return "/api/v1/topics/" + topic.orElse(topics.get(0)) + "/queues/" + BrokerHttpClient.urlEncode(name);
+        return pathIn(topic.orElse(topics.get(0)));
+    }
+
+    /** Returns the path without a lookup, so the topic must be given unless it has the queue's name. */
+    String assumedPath() {
+        return pathIn(topic.orElse(name));
+    }
+
+    private String pathIn(String topicName) {
+        return "/api/v1/topics/" + BrokerHttpClient.urlEncode(topicName) + "/queues/"
+                + BrokerHttpClient.urlEncode(name);
     }
 
     /**

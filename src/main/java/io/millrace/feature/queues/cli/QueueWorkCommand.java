@@ -6,8 +6,10 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.queues.process.Spawner;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -20,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "work",
         showEndOfOptionsDelimiterInUsageHelp = true,
         description = {
-            "Run a command for each job, with the job's value on its standard input. Exit code 0 completes the job. Any other releases it for a retry, with the end of the error output as the reason.",
-            "The command gets JOB_ID and JOB_ATTEMPT in its environment. To survive the loss of a broker, list several in --http, separated by commas.",
+            "Run a command for each job, with the job's value on its standard input. Exit code 0 completes the job. Any other releases it for a retry, with the code and an excerpt of the error output as the reason.",
+            "The command gets JOB_ID, JOB_ATTEMPT, JOB_KEY and JOB_HEADERS in its environment. To survive the loss of a broker, list several in --http, separated by commas. To use an API token, set MILLRACE_TOKEN.",
             "  millrace queue work emails --concurrency 8 -- ./send.sh"
         })
 final class QueueWorkCommand implements Callable<Integer> {
@@ -53,11 +55,18 @@ final class QueueWorkCommand implements Callable<Integer> {
     private int concurrency;
 
     @Option(
+            names = "--timeout",
+            paramLabel = "duration",
+            description =
+                    "How long a job may run. It is then terminated, and the attempt has failed. Default: no limit.")
+    private Optional<Duration> timeout = Optional.empty();
+
+    @Option(
             names = "--stop-timeout",
             paramLabel = "duration",
             defaultValue = "20s",
             description =
-                    "How long running jobs may continue after SIGTERM. They are then terminated and released. Default: ${DEFAULT-VALUE}.")
+                    "How long running jobs may continue after SIGTERM, SIGINT or SIGHUP. They are then terminated, and keep their attempt. Default: ${DEFAULT-VALUE}.")
     private Duration stopTimeout = Duration.ZERO;
 
     @Mixin
@@ -72,18 +81,23 @@ final class QueueWorkCommand implements Callable<Integer> {
         if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
             throw CommandFailure.usage("--concurrency must be between 1 and " + MAX_CONCURRENCY + ".");
         }
+        if (timeout.filter(limit -> !limit.isPositive()).isPresent()) {
+            throw CommandFailure.usage("--timeout must be positive. Omit it to let jobs run without a limit.");
+        }
         Executables.problem(command.get(0), System.getenv("PATH")).ifPresent(problem -> {
             throw CommandFailure.usage("Cannot run " + command.get(0) + ": " + problem);
         });
+        WorkerConnection connection = new WorkerConnection(console, http.httpClients());
         if (change.dryRun()) {
-            queue.path(http.httpClients().get(0));
+            requireQueue(connection);
             change.stopIfDryRun(
                     "Run " + command + " for each job of queue " + queue.name() + ", " + concurrency + " at a time.");
         }
-        Worker worker =
-                new Worker(console, json, new WorkerConnection(console, http.httpClients()), command, stopTimeout);
+        StopRequest stop = new StopRequest(stopTimeout);
+        JobRunner runner = new JobRunner(Spawner.forThisProcess(), command, timeout, stop, console, !json.enabled());
+        Worker worker = new Worker(console, json, connection, runner, stop);
         CountDownLatch ended = new CountDownLatch(1);
-        Thread hook = new Thread(() -> stopOnSignal(worker, ended), "stop");
+        Thread hook = new Thread(() -> stopOnSignal(worker, stop, ended), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             worker.run(queue, concurrency);
@@ -93,13 +107,23 @@ final class QueueWorkCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private void requireQueue(WorkerConnection connection) throws InterruptedException {
+        try {
+            if (connection.findPath(queue).isEmpty()) {
+                throw CommandFailure.failed("Cannot check queue " + queue.name() + ", because no broker is available.");
+            }
+        } catch (WorkerConnection.Rejected rejected) {
+            throw CommandFailure.failed(String.valueOf(rejected.getMessage()), rejected);
+        }
+    }
+
     /** After a signal, the JVM would exit with 143 or 130 although the worker has stopped cleanly. */
-    private void stopOnSignal(Worker worker, CountDownLatch ended) {
+    private void stopOnSignal(Worker worker, StopRequest stop, CountDownLatch ended) {
         if (ended.getCount() == 0) {
             return;
         }
+        stop.request();
         console.printErr("Stopping after the running jobs.");
-        worker.stop();
         try {
             ended.await();
         } catch (InterruptedException interrupted) {

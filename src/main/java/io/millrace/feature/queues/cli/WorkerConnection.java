@@ -4,6 +4,8 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.BrokerHttpClient.Response;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.feature.queues.http.admin.QueueDescription;
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -48,8 +50,19 @@ final class WorkerConnection {
         this.sessions = brokers.stream().map(broker -> broker.new Session()).toList();
     }
 
-    Optional<JsonObject> get(String path) throws InterruptedException {
-        return send("GET", path, "", TIMEOUT);
+    /** Returns the path of an existing queue, or empty if no broker is available. A receive would create a misspelled one. */
+    Optional<String> findPath(QueueSelection queue) throws InterruptedException {
+        if (brokers.stream().noneMatch(BrokerHttpClient::usesToken)) {
+            return send("GET", QueueCommand.path(queue.name()), "", TIMEOUT)
+                    .map(described -> queue.path(ApiJson.convert(described, QueueDescription.class)));
+        }
+        return send("GET", queue.assumedPath(), "", TIMEOUT).map(counts -> {
+            if (!counts.getBoolean("started")) {
+                throw CommandFailure.failed("Topic " + counts.getString("topic") + " has no queue " + queue.name()
+                        + ". Check --topic, or run: millrace queue create " + queue.name());
+            }
+            return queue.assumedPath();
+        });
     }
 
     Optional<JsonObject> post(String path, JsonObject body) throws InterruptedException {

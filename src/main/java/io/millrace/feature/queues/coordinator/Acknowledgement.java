@@ -18,7 +18,7 @@ public record Acknowledgement(long first, long last, AcknowledgeType type, long 
     /** This and lower backoffs mark unsent records. */
     private static final long UNSENT = -2;
 
-    /** Returns records that the broker has acquired but not sent. That does not count as a delivery. */
+    /** Returns records that the broker has acquired but not sent, or that a worker gives back unprocessed. That does not count as a delivery. */
     public static Acknowledgement unsent(long first, long last) {
         return unsent(first, last, 0);
     }

@@ -23,6 +23,9 @@ final class QueueMessages {
     record QueueRecord(
             @JsonUnwrapped AppRecord record,
 
+            @Doc("The ID of the topic, which differs from that of a deleted topic with the same name")
+            String topicId,
+
             @Doc("The number of deliveries, including this one")
             int deliveryCount,
 
@@ -65,7 +68,13 @@ final class QueueMessages {
             @Doc("The error that the records show if they reach the delivery limit, truncated to "
                     + DeliveryFailure.MAX_ERROR_CHARS + " characters")
             @Nullable
-            String reason) {}
+            String reason,
+
+            @Doc(
+                    "False if this delivery does not count toward the delivery limit, as when the worker is stopping."
+                            + " There is then no backoff unless `delay_ms` is set, and `reason` is not stored. The default is true")
+            @Nullable
+            Boolean countAttempt) {}
 
     record RejectReceipts(
             @Doc(RECEIPTS) @Required List<String> receipts,

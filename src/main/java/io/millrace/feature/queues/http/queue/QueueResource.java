@@ -102,7 +102,7 @@ public final class QueueResource {
                         AppRecordWriter.ENCODING)
                 .responseExample("""
                         {"records":[{"topic":"orders","partition":2,"offset":41,"timestamp":1767225600000,"key":"c1",
-                        "value":{"total":19.90},"headers":{},"delivery_count":1,"receipt":"%s"}],"lock_ms":30000}""".formatted(EXAMPLE_RECEIPT))
+                        "value":{"total":19.90},"headers":{},"topic_id":"q1Sh-9_ISia_zwGINzRvyQ","delivery_count":1,"receipt":"%s"}],"lock_ms":30000}""".formatted(EXAMPLE_RECEIPT))
                 .requestExample("{\"accept\":[\"" + EXAMPLE_RECEIPT + "\"]}")
                 .accepts(Receive.class)
                 .onUndelivered(this::releaseUndelivered)
@@ -120,8 +120,16 @@ public final class QueueResource {
                 .accepts(ReleaseReceipts.class)
                 .handleRaw(request -> {
                     ReleaseReceipts body = request.bodyAs(ReleaseReceipts.class);
+                    if (Objects.requireNonNullElse(body.countAttempt(), true)) {
+                        return acknowledge(
+                                request, body.receipts(), AcknowledgeType.RELEASE, body.delayMs(), body.reason());
+                    }
+                    long delayMs = Objects.requireNonNullElse(body.delayMs(), 0L);
                     return acknowledge(
-                            request, body.receipts(), AcknowledgeType.RELEASE, body.delayMs(), body.reason());
+                            request,
+                            body.receipts(),
+                            AcknowledgeType.RELEASE,
+                            (first, last) -> Acknowledgement.unsent(first, last, delayMs));
                 });
         acknowledgement(routes, "reject", "Rejects received records", ",\"reason\":\"no such customer\"", "")
                 .description(
@@ -258,6 +266,15 @@ public final class QueueResource {
             AcknowledgeType type,
             @Nullable Long durationMs,
             @Nullable String reason) {
+        String error =
+                reason == null ? "" : reason.substring(0, Math.min(reason.length(), DeliveryFailure.MAX_ERROR_CHARS));
+        long backoffMs = Objects.requireNonNullElse(durationMs, Acknowledgement.AS_CONFIGURED);
+        return acknowledge(
+                request, texts, type, (first, last) -> new Acknowledgement(first, last, type, backoffMs, error));
+    }
+
+    private Future<ApiReply> acknowledge(
+            ApiRequest request, List<String> texts, AcknowledgeType type, ReceiptAcknowledger.OfRange ofRange) {
         QueueId queue = admit(request);
         Set<Receipt> receipts = decode("receipts", texts, queue);
         ShareConfig config = configs.apply(queue.groupId());
@@ -266,17 +283,7 @@ public final class QueueResource {
                     ProblemCode.POLICY_VIOLATION,
                     "Group '" + queue.groupId() + "' does not allow extending locks (share.renew.acknowledge.enable).");
         }
-        String error =
-                reason == null ? "" : reason.substring(0, Math.min(reason.length(), DeliveryFailure.MAX_ERROR_CHARS));
-        ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(
-                shares,
-                queue,
-                (first, last) -> new Acknowledgement(
-                        first,
-                        last,
-                        type,
-                        Objects.requireNonNullElse(durationMs, Acknowledgement.AS_CONFIGURED),
-                        error));
+        ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(shares, queue, ofRange);
         return members.join(queue)
                 .compose(joined -> acknowledger.acknowledge(receipts))
                 .map(expired -> expired.isEmpty()

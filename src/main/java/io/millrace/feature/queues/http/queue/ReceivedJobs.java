@@ -2,6 +2,7 @@ package io.millrace.feature.queues.http.queue;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
@@ -34,7 +35,7 @@ final class ReceivedJobs implements AutoCloseable {
     private boolean lacksMemory;
     private Optional<OperationError> oversized = Optional.empty();
 
-    private record Job(OutgoingRecord record, int deliveries, String receipt) {}
+    private record Job(OutgoingRecord record, TopicId topicId, int deliveries, String receipt) {}
 
     ReceivedJobs(HttpMemory memory, LargeRecordPermit permit, Receipt.Owner owner, BooleanSupplier hasDlq) {
         this.memory = memory;
@@ -103,7 +104,7 @@ final class ReceivedJobs implements AutoCloseable {
         }
         bytes += recordBytes;
         Receipt receipt = new Receipt(owner, new PartitionId(queue.topicId(), record.partition()), offset);
-        jobs.add(new Job(record, deliveries, receipt.encode(queue)));
+        jobs.add(new Job(record, queue.topicId(), deliveries, receipt.encode(queue)));
         return Optional.empty();
     }
 
@@ -122,7 +123,8 @@ final class ReceivedJobs implements AutoCloseable {
     Future<List<QueueRecord>> convert(AppRecordWriter writer) {
         return writer.fetchSchemas(jobs.stream().map(Job::record).toList()).map(fetched -> {
             List<QueueRecord> converted = jobs.stream()
-                    .map(job -> new QueueRecord(writer.convert(job.record()), job.deliveries(), job.receipt()))
+                    .map(job -> new QueueRecord(
+                            writer.convert(job.record()), job.topicId().toString(), job.deliveries(), job.receipt()))
                     .toList();
             jobs.clear(); // Frees their bytes before the response is written.
             return converted;
