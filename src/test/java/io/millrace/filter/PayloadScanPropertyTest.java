@@ -33,7 +33,7 @@ class PayloadScanPropertyTest {
     }
 
     @Test
-    void textFilterIgnoresTheCaseOfAsciiLettersOnly() {
+    void textFilterFindsTextInAnyCase() {
         RandomPayloads random = new RandomPayloads(Seeds.random("text search", 0));
         for (int round = 0; round < 20_000; round++) {
             ByteBuffer payload = random.next();
@@ -41,23 +41,22 @@ class PayloadScanPropertyTest {
             int start = random.random().nextInt(text.length() + 1);
             StringBuilder wanted = new StringBuilder();
             text.substring(start)
-                    .chars()
+                    .codePoints()
                     .limit(random.random().nextInt(20))
-                    .forEach(each -> wanted.append((char) (random.random().nextInt(6) == 0 ? each ^ 0x20 : each)));
+                    .map(each -> random.random().nextInt(6) > 0
+                            ? each
+                            : each < 0x80 ? each ^ 0x20 : Character.toUpperCase(each))
+                    .takeWhile(each -> each != 0xfffd && Character.getType(each) != Character.SURROGATE)
+                    .forEach(wanted::appendCodePoint);
 
             Verdict verdict = new TextFilter(TextFilter.Part.VALUE, wanted.toString())
                     .test(new FakeCandidate(0, 0, 0, null, payload, List.of()));
 
             boolean found = Pattern.compile(
-                            bytewise(wanted.toString().getBytes(StandardCharsets.UTF_8)),
-                            Pattern.LITERAL | Pattern.CASE_INSENSITIVE)
-                    .matcher(bytewise(Payloads.bytes(payload)))
+                            wanted.toString(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                    .matcher(text)
                     .find();
             assertThat(verdict).as("%s in %s", wanted, text).isEqualTo(found ? Verdict.ACCEPTED : Verdict.REJECTED);
         }
-    }
-
-    private static String bytewise(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 }
