@@ -253,7 +253,14 @@ final class RouteWiring {
                         BuildVersion.text())
                 .addTo(routes);
         new ProduceResource(autoCreation, producer, codec, services.cluster(), memory).addTo(routes);
-        new AppProduceResource(autoCreation, producer, http.producerStates(), http.validation(), codec, memory)
+        new AppProduceResource(
+                        autoCreation,
+                        producer,
+                        http.producerStates(),
+                        http.validation(),
+                        codec,
+                        services.cluster(),
+                        memory)
                 .addTo(routes);
     }
 

@@ -36,6 +36,7 @@ import io.millrace.http.records.RequestIdentity;
 import io.millrace.http.spec.Param;
 import io.millrace.log.record.delay.DelayHeaders;
 import io.millrace.log.record.delay.InvalidHeaderException;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
@@ -68,6 +69,7 @@ public final class AppProduceResource {
     private final RoutedProducers producerStates;
     private final BatchValidation validation;
     private final PayloadCodec codec;
+    private final ClusterView cluster;
     private final HttpMemory memory;
 
     public AppProduceResource(
@@ -76,12 +78,14 @@ public final class AppProduceResource {
             RoutedProducers producerStates,
             BatchValidation validation,
             PayloadCodec codec,
+            ClusterView cluster,
             HttpMemory memory) {
         this.topics = topics;
         this.producer = producer;
         this.producerStates = producerStates;
         this.validation = validation;
         this.codec = codec;
+        this.cluster = cluster;
         this.memory = memory;
     }
 
@@ -257,8 +261,13 @@ public final class AppProduceResource {
     private Future<List<IncomingRecord>> encode(
             ApiRequest request, TopicRegistration topic, List<IncomingRecord> records) {
         return encodes(request)
-                ? codec.visibleTo(request.permissions())
-                        .encode(ProduceResource.schemaTopic(topic), EmbeddedFormat.AVRO, SchemaFields.NONE, records)
+                ? ProduceResource.encode(
+                                codec.visibleTo(request.permissions()),
+                                cluster.image(),
+                                topic,
+                                EmbeddedFormat.AVRO,
+                                SchemaFields.NONE,
+                                records)
                         .map(EncodedRecords::records)
                 : Future.succeededFuture(records);
     }

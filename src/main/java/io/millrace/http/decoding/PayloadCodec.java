@@ -50,7 +50,11 @@ public interface PayloadCodec {
         return Future.succeededFuture(FieldHistory.NONE);
     }
 
-    /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
+    /** Serializes records for a topic with its own configs. Records in formats without schemas are returned unchanged. */
     Future<EncodedRecords> encode(
-            String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records);
+            String topic,
+            Map<String, String> topicConfigs,
+            EmbeddedFormat format,
+            SchemaFields fields,
+            List<IncomingRecord> records);
 }

@@ -43,7 +43,11 @@ final class PlainCodec implements PayloadCodec, PayloadDecoder {
 
     @Override
     public Future<EncodedRecords> encode(
-            String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
+            String topic,
+            Map<String, String> topicConfigs,
+            EmbeddedFormat format,
+            SchemaFields fields,
+            List<IncomingRecord> records) {
         return format.hasSchema()
                 ? Future.failedFuture(unsupported(ProblemCode.UNSUPPORTED_MEDIA_TYPE, format))
                 : Future.succeededFuture(new EncodedRecords(records, Optional.empty(), Optional.empty()));

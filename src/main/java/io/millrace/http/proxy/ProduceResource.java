@@ -123,9 +123,10 @@ public final class ProduceResource {
                         () -> topics.findOrCreate(
                                         name, () -> request.permissions().requireCreation(name))
                                 .map(Problems::valueOf)
-                                .compose(topic -> codec.visibleTo(request.permissions())
-                                        .encode(
-                                                schemaTopic(topic),
+                                .compose(topic -> encode(
+                                                codec.visibleTo(request.permissions()),
+                                                cluster.image(),
+                                                topic,
                                                 format,
                                                 schemas,
                                                 addressedTo(topic, request, records))
@@ -175,10 +176,17 @@ public final class ProduceResource {
                         .toList();
     }
 
-    /** A scheduled record is read from its target, so its schemas belong to that topic's subjects. */
-    public static String schemaTopic(TopicRegistration topic) {
-        String target = ScheduleSettings.targetOf(topic.overrides());
-        return target.isEmpty() ? topic.name() : target;
+    /** Serializes records. A scheduled record is read from its target, so it has the schemas of that topic. */
+    public static Future<EncodedRecords> encode(
+            PayloadCodec codec,
+            ClusterImage image,
+            TopicRegistration topic,
+            EmbeddedFormat format,
+            SchemaFields schemas,
+            List<IncomingRecord> records) {
+        TopicRegistration read =
+                image.topic(ScheduleSettings.targetOf(topic.overrides())).orElse(topic);
+        return codec.encode(read.name(), read.overrides(), format, schemas, records);
     }
 
     /** Completes when the records are written, which can be after the reply. */

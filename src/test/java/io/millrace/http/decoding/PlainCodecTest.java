@@ -7,6 +7,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class PlainCodecTest {
         assertThatThrownBy(() -> codec.formatDecoder(format))
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessageContaining("needs the schema registry");
-        assertThat(codec.encode("orders", format, SchemaFields.NONE, List.of()).cause())
+        assertThat(codec.encode("orders", Map.of(), format, SchemaFields.NONE, List.of())
+                        .cause())
                 .isInstanceOf(RequestRejectedException.class)
                 .hasMessageContaining("needs the schema registry");
     }

@@ -4,13 +4,13 @@ import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Refused;
 import io.millrace.common.text.JsonNotation;
 import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.service.SchemaLookup.Latest;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.EncodedRecords;
+import io.millrace.http.decoding.PayloadRole;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.decoding.SchemaFields.Choice;
 import io.millrace.http.json.JsonElements;
@@ -23,12 +23,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes the JSON that clients send for topics with schemas. If the request names no schema, the latest version of
- * {@code TOPIC-key} or {@code TOPIC-value} is used. An inline schema is first registered under that subject. Keys
+ * {@code TOPIC-key} or {@code TOPIC-value} is used. An inline schema is first registered under that subject. A topic
+ * whose config names a subject has no schema IDs in its records, so that subject is used instead, and no ID is written. Keys
  * without a schema are plain text, as with most producers. Thread-safe because it has no mutable state.
  */
 final class RecordEncoder {
@@ -45,25 +47,37 @@ final class RecordEncoder {
         this.workers = workers;
     }
 
-    private record ResolvedSchema(int id, ParsedSchema schema) {}
+    /** @param isPrefixed whether payloads start with the ID */
+    private record ResolvedSchema(int id, ParsedSchema schema, boolean isPrefixed) {}
 
     /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
     Future<EncodedRecords> encode(
-            String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
+            String topic,
+            Map<String, String> topicConfigs,
+            EmbeddedFormat format,
+            SchemaFields fields,
+            List<IncomingRecord> records) {
         if (!format.hasSchema()) {
             return Future.succeededFuture(new EncodedRecords(records, Optional.empty(), Optional.empty()));
         }
         boolean hasKeys = records.stream().anyMatch(record -> record.key() != null);
         boolean hasValues = records.stream().anyMatch(record -> record.value() != null);
-        Future<Optional<ResolvedSchema>> key = choose(hasKeys, topic + "-key", format, fields.key());
-        Future<Optional<ResolvedSchema>> value = choose(hasValues, topic + "-value", format, fields.value());
+        Future<Optional<ResolvedSchema>> key =
+                choose(hasKeys, topic, topicConfigs, PayloadRole.KEY, format, fields.key());
+        Future<Optional<ResolvedSchema>> value =
+                choose(hasValues, topic, topicConfigs, PayloadRole.VALUE, format, fields.value());
         return Future.all(key, value)
                 .compose(chosen -> workers.executeBlocking(
                         () -> encode(records, key.result(), value.result(), fields.notation()), false));
     }
 
     private Future<Optional<ResolvedSchema>> choose(
-            boolean isWanted, String subject, EmbeddedFormat format, Choice choice) {
+            boolean isWanted,
+            String topic,
+            Map<String, String> configs,
+            PayloadRole role,
+            EmbeddedFormat format,
+            Choice choice) {
         if (!isWanted) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -72,23 +86,24 @@ final class RecordEncoder {
         }
         if (choice.text().isPresent()) {
             return registrar
-                    .register(subject, type(format), choice.text().get())
+                    .register(
+                            TopicSchemas.subject(topic, Map.of(), role),
+                            type(format),
+                            choice.text().get())
                     .compose(this::byId)
                     .map(Optional::of);
         }
+        boolean isPrefixed = !TopicSchemas.isUnprefixed(configs, role);
+        String subject = TopicSchemas.subject(topic, isPrefixed ? Map.of() : configs, role);
         return schemas.latest(subject).map(latest -> {
-            if (latest.isEmpty() && subject.endsWith("-value")) {
+            if (latest.isEmpty() && role == PayloadRole.VALUE) {
                 throw new RequestRejectedException(
                         ProblemCode.BAD_RECORD,
                         "Subject " + subject
                                 + " has no schema to encode the records with. Register a schema, or send one in value_schema to /topics/{topic}.");
             }
-            return latest.map(RecordEncoder::chosen);
+            return latest.map(found -> new ResolvedSchema(found.id(), found.schema(), isPrefixed));
         });
-    }
-
-    private static ResolvedSchema chosen(Latest latest) {
-        return new ResolvedSchema(latest.id(), latest.schema());
     }
 
     private Future<ResolvedSchema> byId(int id) {
@@ -97,7 +112,8 @@ final class RecordEncoder {
                         id,
                         found.orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.BAD_RECORD,
-                                "The schema with ID " + id + " was not found in the registry."))));
+                                "The schema with ID " + id + " was not found in the registry.")),
+                        true));
     }
 
     private static SchemaType type(EmbeddedFormat format) {
@@ -150,6 +166,14 @@ final class RecordEncoder {
                     "In records[" + index + "], " + what + ": "
                             + refused.error().message());
         }
-        return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), encoded.orElseThrow()));
+        if (chosen.get().isPrefixed()) {
+            return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), encoded.orElseThrow()));
+        }
+        return WireFormat.withoutId(chosen.get().schema().type(), encoded.orElseThrow())
+                .map(ByteBuffer::wrap)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.BAD_RECORD,
+                        "In records[" + index + "], the " + what + " must have the first message type of its schema,"
+                                + " because the topic has " + what + ".schema.subject and its records name no type."));
     }
 }

@@ -74,7 +74,11 @@ public final class RegistryCodec implements PayloadCodec {
 
     @Override
     public Future<EncodedRecords> encode(
-            String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
-        return new RecordEncoder(schemas, registrar, encoders).encode(topic, format, fields, records);
+            String topic,
+            Map<String, String> topicConfigs,
+            EmbeddedFormat format,
+            SchemaFields fields,
+            List<IncomingRecord> records) {
+        return new RecordEncoder(schemas, registrar, encoders).encode(topic, topicConfigs, format, fields, records);
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.feature.schemas.type;
 
 import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -89,5 +90,18 @@ public final class WireFormat {
                 .putInt(id)
                 .put(encoded)
                 .array();
+    }
+
+    /**
+     * Returns the output of {@link ParsedSchema#encode} as a producer without a registry writes it, or empty for a Protobuf message
+     * other than the first, which {@link #unprefixed} could not identify.
+     */
+    public static Optional<byte[]> withoutId(SchemaType type, byte[] encoded) {
+        if (type != SchemaType.PROTOBUF) {
+            return Optional.of(encoded);
+        }
+        return encoded[0] == FIRST_MESSAGE[0]
+                ? Optional.of(Arrays.copyOfRange(encoded, FIRST_MESSAGE.length, encoded.length))
+                : Optional.empty();
     }
 }

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -375,5 +376,21 @@ class HttpDecodingTest {
         assertThat(found).hasSize(1);
         assertThat(found.get(0).getJsonObject("value").getString("text")).isEqualTo("{\"id\":7,\"city\":\"Oslo\"}");
         assertThat(one.getJsonObject("value").getString("text")).isEqualTo("{\"id\":8,\"city\":\"Lyon\"}");
+    }
+
+    @Test
+    void aTopicThatNamesItsSubjectIsWrittenWithoutSchemaIds() {
+        int id = register("plain-file", "PROTOBUF", "syntax = \"proto3\"; message Order { int32 id = 1; }");
+        http.post("/admin/topics", """
+                {"topic_name": "plain", "partitions_count": 1, "configs": {"value.schema.subject": "plain-file"}}""");
+
+        http.postKafka("/topics/plain", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
+        http.post("/api/v1/topics/plain/records?encode=true", "{\"id\":8}");
+        http.postKafka(
+                "/topics/plain", "protobuf", "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{\"id\":900}}]}");
+
+        assertThat(matches(http.get("/topics/plain/search?order=oldest")))
+                .extracting(match -> match.getJsonObject("value").getString("text"))
+                .containsExactly("0807", "0808", "00" + HexFormat.of().toHexDigits(id) + "00088407");
     }
 }
