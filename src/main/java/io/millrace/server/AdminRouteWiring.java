@@ -122,7 +122,7 @@ final class AdminRouteWiring {
             ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier isServing) {
-        TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, allBrokers);
+        TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, allBrokers, clock);
         TopicUsage use = new TopicUsage(
                 services.cluster(),
                 diagnostics,

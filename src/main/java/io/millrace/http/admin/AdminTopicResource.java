@@ -132,7 +132,10 @@ public final class AdminTopicResource {
         routes.get("/admin/topics", CHECKED_BY_RESOURCE, "Lists topics with their size and throughput")
                 .query(Page.QUERY)
                 .query(TopicOrder.QUERY)
-                .query(Param.flag("internal", "Whether to include internal topics"), ReportedState.MAX_AGE)
+                .query(
+                        Param.flag("internal", "Whether to include internal topics"),
+                        ReportedState.MAX_AGE,
+                        TopicStats.COUNT)
                 .handle(TopicList.class, this::list);
         routes.get("/admin/topic-defaults", onCluster(DESCRIBE_CONFIGS), "Lists the default configs for new topics")
                 .handleSync(ConfigList.class, this::defaults);
@@ -172,14 +175,12 @@ public final class AdminTopicResource {
                 .filter(topic -> internal || !InternalTopics.contains(topic.name()))
                 .toList();
         if (order.needsMetrics()) {
-            return topicStats
-                    .ofAll(ReportedState.maxAgeMs(request))
-                    .map(known -> reply(page, order.sorted(found, known), known));
+            return topicStats.ofAll(request).map(known -> reply(page, order.sorted(found, known), known));
         }
         List<TopicRegistration> sorted = order.sorted(found, Map.of());
         List<String> shown =
                 page.of(sorted).stream().map(TopicRegistration::name).toList();
-        return topicStats.of(shown, ReportedState.maxAgeMs(request)).map(known -> reply(page, sorted, known));
+        return topicStats.of(shown, request).map(known -> reply(page, sorted, known));
     }
 
     private TopicList reply(Page page, List<TopicRegistration> topics, Map<String, TopicMetrics> known) {

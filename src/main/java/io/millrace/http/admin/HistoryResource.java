@@ -132,7 +132,7 @@ public final class HistoryResource {
                         "/admin/topic-figures",
                         HistoryResource::ofTopics,
                         "Returns the size and throughput of the specified topics")
-                .query(Param.text("topics", "Comma-separated topic names"), ReportedState.MAX_AGE)
+                .query(Param.text("topics", "Comma-separated topic names"), ReportedState.MAX_AGE, TopicStats.COUNT)
                 .handle(TopicMetricsList.class, this::topics);
     }
 
@@ -249,8 +249,6 @@ public final class HistoryResource {
                     ProblemCode.BAD_PARAMETER,
                     "topics must be a comma-separated list of 1 to " + MAX_TOPICS + " topics.");
         }
-        return topicStats
-                .of(names, ReportedState.maxAgeMs(request))
-                .map(topics -> new TopicMetricsList(new TreeMap<>(topics).values()));
+        return topicStats.of(names, request).map(topics -> new TopicMetricsList(new TreeMap<>(topics).values()));
     }
 }

@@ -1,13 +1,20 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.cluster.isrmap.ReplicaReport.Load;
+import io.millrace.common.Clock;
+import io.millrace.common.RecordAmount;
+import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.AssignedReplicas;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
@@ -29,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * if a partition is offline or its leader did not respond. Thread-safe because it has no mutable state.
  */
 public final class TopicStats {
+    static final Param COUNT = Param.flag(
+            "count", "Whether to count the committed records, as the plan of a deletion does, instead of the offsets");
+
     private static final BrokerCall<Selection, List<Share>> HERE =
             BrokerCall.ofList("topic-figures", Selection.class, Share.class).inQuery("topics");
 
@@ -41,8 +51,26 @@ public final class TopicStats {
             @Nullable Double bytesInPerS,
             @Nullable Double bytesOutPerS,
             @Nullable Long sizeBytes,
-            @Nullable Long records,
-            @Doc(ReportedState.AGE) long ageMs) {}
+
+            @Doc("The offsets from the start to the end, or with `count` the committed records") @Nullable
+            Long records,
+
+            @Doc("With `count`, whether records is an estimate") @JsonInclude(NON_NULL) @Nullable
+            Boolean recordsEstimated,
+
+            @Doc(ReportedState.AGE) long ageMs) {
+        TopicMetrics withRecords(RecordAmount amount) {
+            return new TopicMetrics(
+                    topic,
+                    recordsInPerS,
+                    bytesInPerS,
+                    bytesOutPerS,
+                    sizeBytes,
+                    amount.records(),
+                    amount.estimated(),
+                    ageMs);
+        }
+    }
 
     /** The part of a topic that one broker reports. */
     private record Share(
@@ -66,8 +94,8 @@ public final class TopicStats {
 
         TopicMetrics toMetrics(boolean complete) {
             return complete
-                    ? new TopicMetrics(topic, recordsInPerS, bytesInPerS, bytesOutPerS, sizeBytes, records, ageMs)
-                    : new TopicMetrics(topic, null, null, null, null, null, ageMs);
+                    ? new TopicMetrics(topic, recordsInPerS, bytesInPerS, bytesOutPerS, sizeBytes, records, null, ageMs)
+                    : new TopicMetrics(topic, null, null, null, null, null, null, ageMs);
         }
     }
 
@@ -76,13 +104,15 @@ public final class TopicStats {
     private final PartitionRates rates;
     private final IsrMap isrMap;
     private final ScatterGather nodes;
+    private final TopicRecordCounts counts;
 
-    public TopicStats(ClusterView cluster, BrokerDiagnostics insight, ScatterGather nodes) {
+    public TopicStats(ClusterView cluster, BrokerDiagnostics insight, ScatterGather nodes, Clock clock) {
         this.cluster = cluster;
         this.replicas = insight.replicas();
         this.rates = insight.history().rates();
         this.isrMap = insight.isrMap();
         this.nodes = nodes;
+        this.counts = new TopicRecordCounts(cluster, replicas, nodes, clock);
         nodes.serveSync(
                 HERE,
                 selection -> chosen(selection).stream().map(this::localShare).toList());
@@ -101,24 +131,38 @@ public final class TopicStats {
     }
 
     /** Returns the metrics of all topics, by name. */
-    Future<Map<String, TopicMetrics>> ofAll(long maxAgeMs) {
-        return sum(new Selection(null), maxAgeMs);
+    Future<Map<String, TopicMetrics>> ofAll(ApiRequest request) {
+        return sum(new Selection(null), ReportedState.maxAgeMs(request)).compose(topics -> counted(topics, request));
     }
 
     /**
      * Returns the metrics of the given topics, by name. Unknown topics are omitted. Reports cover only replicas, so the
      * brokers are always queried for views.
      */
-    Future<Map<String, TopicMetrics>> of(List<String> names, long maxAgeMs) {
+    Future<Map<String, TopicMetrics>> of(List<String> names, ApiRequest request) {
         List<String> views = names.stream()
                 .filter(cluster.image().views().byName()::containsKey)
                 .toList();
         Future<Map<String, TopicMetrics>> ofViews = sum(views, 0);
-        return sum(names, maxAgeMs)
+        return sum(names, ReportedState.maxAgeMs(request))
+                .compose(topics -> counted(topics, request))
                 .compose(topics -> ofViews.map(found -> {
                     topics.putAll(found);
                     return topics;
                 }));
+    }
+
+    /** Replaces the offsets with counts, if the request asks for that. */
+    private Future<Map<String, TopicMetrics>> counted(Map<String, TopicMetrics> topics, ApiRequest request) {
+        if (!request.queryFlag("count")) {
+            return Future.succeededFuture(topics);
+        }
+        return counts.of(List.copyOf(topics.keySet())).map(amounts -> {
+            topics.replaceAll((name, metrics) -> metrics.records() == null
+                    ? metrics
+                    : metrics.withRecords(amounts.getOrDefault(name, RecordAmount.ofOffsets(metrics.records()))));
+            return topics;
+        });
     }
 
     private Future<Map<String, TopicMetrics>> sum(List<String> names, long maxAgeMs) {

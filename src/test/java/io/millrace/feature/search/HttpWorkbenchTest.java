@@ -8,8 +8,15 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -188,5 +195,46 @@ class HttpWorkbenchTest {
         assertThat(meaning.getString("groupId")).isEqualTo("readers");
         assertThat(meaning.getString("partition")).isEqualTo("read-0");
         assertThat(meaning.getJsonObject("committed").getInteger("offset")).isEqualTo(5);
+    }
+
+    @Test
+    void aSearchAndItsFilterFindTheSameRecordsInAnyCase() {
+        String sentence = "съешь же ещё этих мягких французских булок да выпей чаю";
+        http.createTopic("names", 1);
+        produce(
+                "names",
+                "text",
+                Stream.of("Åse", "ÅSE", "{\"name\":\"\\u00c5se\"}", "Ase", sentence.toUpperCase(Locale.ROOT))
+                        .map(value -> JsonObject.of("value", value).encode())
+                        .collect(Collectors.joining(",")));
+
+        Map.of("åse", List.of(0, 1, 2), sentence, List.of(4)).forEach((text, offsets) -> {
+            String search = "text=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
+            String filter =
+                    http.get("/topics/names/search-filter?" + search).json().getString("filter");
+
+            for (String query : List.of(search, "filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8))) {
+                assertThat(events(http.get("/topics/names/search?order=oldest&" + query), "match"))
+                        .extracting(match -> match.getInteger("offset"))
+                        .as(query)
+                        .isEqualTo(offsets);
+            }
+        });
+    }
+
+    @Test
+    void aListCountsAgainAfterATopicHasChanged() {
+        http.createTopic("tallied", 2);
+        Supplier<JsonObject> listed = () -> http.get("/admin/topics?search=tallied&count=true")
+                .json()
+                .getJsonArray("topics")
+                .getJsonObject(0);
+
+        for (int records = 5; records <= 10; records += 5) {
+            http.produceNumbers("tallied", 0, 5);
+
+            Await.until("the count is exact", () -> !listed.get().getBoolean("records_estimated"));
+            assertThat(listed.get().getInteger("records")).isEqualTo(records);
+        }
     }
 }
