@@ -120,7 +120,9 @@ final class RouteAuditEvents {
             AuditedHttpRequest request, RoutePermission permission, JsonObject body, JsonObject reply) {
         if (permission.kind() != ResourceKind.CLUSTER) {
             return List.of(new Target(
-                    AuditedApi.displayName(permission.kind()),
+                    permission.kind() == ResourceKind.GROUP && request.route().contains("/queues/")
+                            ? "queue"
+                            : AuditedApi.displayName(permission.kind()),
                     permission.name(),
                     detail(request, permission.name(), body, reply)));
         }
