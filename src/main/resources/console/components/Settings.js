@@ -28,8 +28,9 @@ const sourceName = (source) => SOURCES[source] ?? source;
  * @param own the source that `save` writes to; only values from this source can be reset
  * @param save `save({key: value or null}, dryRun)` sends the request
  * @param needs the permission required to change them
+ * @param editable whether a config, by its name, can be changed at all
  */
-export function Settings({ configs, of, own, save, needs, onDone }) {
+export function Settings({ configs, of, own, save, needs, editable = () => true, onDone }) {
   const [query, setQuery] = useQuery();
   const [editing, setEditing] = useState(null);
   const wanted = (query.setting ?? '').toLowerCase();
@@ -42,7 +43,7 @@ export function Settings({ configs, of, own, save, needs, onDone }) {
       ${phone && html`<div class="anywhere"><${Value} config=${config} /></div>`}<br /><small>${config.documentation}</small>` },
     { key: 'value', title: 'Value', spare: true, cell: (config) => html`<${Value} config=${config} />` },
     { key: 'source', title: 'Source', spare: true, width: '132px', cell: ({ source }) => html`<${Badge} tone=${source === 'DEFAULT' ? '' : 'accent'}>${sourceName(source)}<//>` },
-    { key: 'edit', title: 'Actions', hidden: true, stays: true, width: '84px', cell: (config) => html`<${ChangeButton} needs=${needs} onClick=${() => setEditing(config)} aria-label="Edit ${config.name}"
+    { key: 'edit', title: 'Actions', hidden: true, stays: true, width: '84px', cell: (config) => editable(config.name) && html`<${ChangeButton} needs=${needs} onClick=${() => setEditing(config)} aria-label="Edit ${config.name}"
       reason=${config.dynamic ? '' : 'This config is static. The broker reads it at startup.'}>Edit<//>` },
   ];
   return html`

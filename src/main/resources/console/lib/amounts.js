@@ -69,3 +69,13 @@ export function typedSize(value) {
   }
   return String(value);
 }
+
+/** An ISO 8601 duration of hours, minutes and seconds as input text: "1h30m" for PT1H30M. */
+export function typedDuration(iso) {
+  let left = Math.round(timeOf(iso.slice('PT'.length)));
+  return ['d', 'h', 'm', 's', 'ms'].map((unit) => {
+    const whole = Math.floor(left / TIMES[unit]);
+    left %= TIMES[unit];
+    return whole ? `${whole}${unit}` : '';
+  }).join('');
+}

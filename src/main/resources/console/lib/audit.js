@@ -14,6 +14,7 @@ const DEEDS = [
   [/^POST .*mutes$/, 'muted'],
   [/^DELETE .*mutes$/, 'unmuted'],
   [/alerts\/test$/, 'sent a test alert'],
+  [/^PUT .*queues\//, 'created or changed'],
   [/queues\/.*redrive$/, 'redrove failed jobs of'],
   [/^POST .*redrive$/, 'started a redrive from'],
   [/^DELETE .*redrive$/, 'canceled the redrive from'],

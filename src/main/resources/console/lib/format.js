@@ -50,6 +50,9 @@ export function compact(value) {
   return `${step ? short(size) : short(Math.round(size * 10) / 10)}${steps[step]}`;
 }
 
+/** The records of a topic: "1.2 K", or "~1.2 K" for an estimate. */
+export const storedRecords = (topic) => `${topic?.records_estimated ? '~' : ''}${orUnknown(compact, topic?.records)}`;
+
 export const perSecond = (value) => (known(value) ? `${compact(value)}/s` : UNKNOWN);
 
 /** 0.25 ms, 12 ms, 1.2 s */

@@ -21,6 +21,8 @@ const COUNTED = ['records', 'bytes', 'elapsed_ms', 'failed', 'unreadable_batches
 const added = (before, progress) =>
   before ? { ...progress, ...Object.fromEntries(COUNTED.map((name) => [name, (before[name] ?? 0) + (progress[name] ?? 0)])) } : progress;
 
+const running = (query) => (query.follow ? 'following' : 'searching');
+
 /** The URL of a search; `query` has the parameters of the route. */
 export const searchUrl = (topic, query) => url(path`/topics/${topic}/search`, query);
 
@@ -39,7 +41,7 @@ export class MessageSearch {
     this.stop();
     this.#asked = { topic, query };
     this.#lastId = '';
-    this.state.set({ ...EMPTY, places: new Map(), status: query.follow ? 'following' : 'searching', limit: query.limit ?? 0 });
+    this.state.set({ ...EMPTY, places: new Map(), status: running(query), limit: query.limit ?? 0 });
     this.#run();
   }
 
@@ -48,7 +50,7 @@ export class MessageSearch {
     if (!this.#asked || this.#abort) return;
     const limit = count ? this.state.value.total + count : '';
     this.#asked = { ...this.#asked, query: { ...this.#asked.query, limit } };
-    this.state.update((state) => ({ ...state, status: 'searching', limit, error: null }));
+    this.state.update((state) => ({ ...state, status: running(this.#asked.query), limit, error: null }));
     this.#run();
   }
 

@@ -9,6 +9,7 @@ const LEAST_PART = 2;
 const LISTS = {
   users: ['/admin/users', ({ users }) => users.map(({ name }) => name)],
   topics: ['/admin/topics', ({ topics }) => topics.map(({ name }) => name)],
+  targets: ['/admin/topics', ({ topics }) => topics.filter(({ view_of: viewOf }) => !viewOf).map(({ name }) => name)],
   groups: ['/admin/groups', ({ groups }) => groups.map(({ group_id: id }) => id)],
   subjects: ['/admin/subjects', ({ subjects }) => subjects.map(({ subject }) => subject)],
 };

@@ -66,7 +66,7 @@ export function shown(payload, wanted) {
     case 'integer': {
       const bytes = bytesOf(payload);
       if (payload.cut || (bytes.length !== 4 && bytes.length !== 8)) return { kind: 'text', text: 'Not an integer: the length must be 4 or 8 bytes.' };
-      return { kind: 'integer', text: String(BigInt.asIntN(bytes.length * 8, BigInt(`0x${hex(bytes)}`))) };
+      return { kind: 'integer', text: integerText(bytes) };
     }
     default:
       if (payload.format === 'json') return { kind: 'json', text: payload.text };
@@ -74,6 +74,16 @@ export function shown(payload, wanted) {
       return { kind: payload.format === 'text' ? 'text' : 'integer', text: payload.text };
   }
 }
+
+/** A payload as text for the clipboard. Unlike `shown`, it adds no layout, and keeps the payload's own format if the wanted one would lose bytes. */
+export function copied(payload, wanted) {
+  const bytes = bytesOf(payload);
+  if (wanted === 'hex') return hex(bytes);
+  if (wanted === 'integer' && [4, 8].includes(bytes.length)) return integerText(bytes);
+  return payload.text ?? '';
+}
+
+const integerText = (bytes) => String(BigInt.asIntN(bytes.length * 8, BigInt(`0x${hex(bytes)}`)));
 
 /** A hex dump with 16 bytes per line: position, bytes and printable characters. */
 function hexLines(bytes) {

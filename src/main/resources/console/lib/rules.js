@@ -77,6 +77,15 @@ export const RECIPES = [
     rules: ({ topic, group }) => [...onEach('TOPIC', topic, 'READ'), ...on('GROUP', group, 'READ')],
   },
   {
+    name: 'worker',
+    label: 'Work on the jobs of a queue',
+    fields: [
+      { name: 'queue', label: 'Queue', list: 'groups', hint: 'A name such as emails, or a prefix such as emails-*.' },
+      { ...TOPIC, optional: true, hint: 'Only if the queue reads a topic with another name.' },
+    ],
+    rules: ({ queue, topic }) => [...onEach('TOPIC', topic.trim() || queue, 'READ'), ...onEach('GROUP', queue, 'READ')],
+  },
+  {
     name: 'masked',
     label: 'View messages with sensitive fields masked',
     fields: [{ ...TOPIC, hint: 'The topic config masked.fields lists the masked fields. This does not allow Kafka clients to consume.' }],

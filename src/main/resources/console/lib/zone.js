@@ -3,6 +3,7 @@ import { Store } from './store.js';
 
 const KEY = 'millrace.zone';
 const OWN = Intl.DateTimeFormat().resolvedOptions().timeZone;
+const formatters = new Map();
 
 function kept() {
   try {
@@ -30,7 +31,6 @@ export function chooseZone(name) {
   zone.set(next);
 }
 
-const formatters = new Map();
 function formatter(name) {
   let made = formatters.get(name);
   if (!made) {

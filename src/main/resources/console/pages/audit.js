@@ -78,7 +78,7 @@ const columns = (setQuery, onOpen, phone) => [
   { key: 'open', title: 'Event details', hidden: true, spare: true, width: '90px', cell: (event) => html`<button type="button" class="plain" onClick=${() => onOpen(event)}>Details</button>` },
 ];
 
-const LINKS = { topic: topicLink, group: groupLink };
+const LINKS = { topic: topicLink, group: groupLink, queue: groupLink };
 
 function What({ event: { did, on, type, detail, changes, failed, refused, reason } }) {
   return html`<div class="deed">

@@ -6,7 +6,8 @@ import { copy } from '../components/clipboard.js';
 import { eachValue, literal, pathText } from '../lib/json-fields.js';
 import { layOut } from '../lib/json-text.js';
 import { useLoad } from '../lib/load.js';
-import { FORMATS, FORMAT_NAMES, bytesOf, described, preview, shown } from '../lib/payload.js';
+import { FORMATS, FORMAT_NAMES, bytesOf, copied, described, preview, shown } from '../lib/payload.js';
+import { useLack } from '../lib/rights.js';
 import { bytes, exactTime, plural } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { ChangeButton } from '../components/parts.js';
@@ -17,7 +18,7 @@ const FIRST_BYTES = 64 << 10;
 const MOST_COLOURED = 200_000;
 const LONGEST_LITERAL = 200;
 
-/** The details of one message, next to the list. `at` is partition:offset. */
+/** The details of one message, next to the list. `at` is partition:offset. A view has no `onCopy` and no `onSchema`. */
 export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFilter, onField, onSchema }) {
   const [partition, offset] = at.split(':');
   const [whole, setWhole] = useState(false);
@@ -27,6 +28,7 @@ export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFi
   const all = () => (isCut(message.value) ? get(place, { decode: true }) : Promise.resolve(message.value));
   const bare = () => get(place);
   const found = message.value;
+  const masked = useLack({ topic: 'READ', of: topic }); // The form would produce *** in place of the masked fields.
   return html`<aside class="panel detail" aria-label="Message">
     <header><h2>Partition ${partition}, offset ${offset}</h2>
       <button type="button" class="plain square" title="Previous message (↑)" aria-label="Previous message" onClick=${() => onStep(-1)}><${Icon} name="up" /></button>
@@ -34,7 +36,7 @@ export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFi
       <button type="button" class="plain square" aria-label="Close" title="Close (Esc)" onClick=${onClose}><${Icon} name="close" /></button></header>
     <div class="actions bar">
       <button type="button" class="plain" onClick=${() => copy(linkTo(topic, at), 'The link')}><${Icon} name="link" />Copy link</button>
-      <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="plain" title="Produce a new message based on this one" reason=${found ? '' : 'The message has not been loaded.'} onClick=${() => Promise.all([bare(), all()]).then(([it, decoded]) => onCopy({ ...it, decoded }))}><${Icon} name="copy" />Copy to form<//>
+      ${onCopy && html`<${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="plain" title="Produce a new message based on this one" reason=${masked || (found ? '' : 'The message has not been loaded.')} onClick=${() => Promise.all([bare(), all()]).then(([it, decoded]) => onCopy({ ...it, decoded }))}><${Icon} name="copy" />Copy to form<//>`}
       <${ChangeButton} needs=${{ topic: 'READ', of: topic }} class="plain" title="Copy this message unchanged to another topic" reason=${found ? '' : 'The message has not been loaded.'} onClick=${() => onSend(found)}><${Icon} name="send" />Send<//>
     </div>
     <div class="inside" tabindex="0" role="region" aria-label="Message details">
@@ -44,7 +46,8 @@ export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFi
 }
 
 /** Whether any part of the message is truncated. */
-const isCut = (message) => Boolean(message && (message.key.cut || message.value.cut || message.headers.some(({ value }) => value.cut)));
+const isCut = (message) => Boolean(message && (message.key.cut || message.value.cut || hasCutHeaders(message)));
+const hasCutHeaders = ({ headers, header_count: all }) => headers.length < all || headers.some(({ value }) => value.cut);
 
 const linkTo = (topic, at) => location.origin + prefixed('/console/messages/') + path`${topic}?at=${at}&mode=oldest&from=${`offset:${at.split(':')[1]}`}&partitions=${at.split(':')[0]}`;
 
@@ -59,7 +62,7 @@ function Content({ message, all, bare, onWhole, pick }) {
         ${headers.map(({ key: name, value: each }, index) => html`<dt key=${`${index}n`}>${name || html`<em>empty key</em>`}</dt>
           <dd key=${`${index}v`}><${HeaderValue} name=${name} value=${each} onFilter=${pick.onFilter} /></dd>`)}
       </dl>`}
-      ${headers.some(({ value: each }) => each.cut) && html`<button type="button" onClick=${onWhole}>Show full headers</button>`}
+      ${hasCutHeaders(message) && html`<button type="button" onClick=${onWhole}>Show full headers</button>`}
     </section>
     <section><h3>Metadata</h3><${Facts} message=${message} /></section>`;
 }
@@ -96,11 +99,11 @@ function Payload({ name, root, payload, none, all, bare, onWhole, pick }) {
       <select aria-label="${name} format" value=${wanted} onChange=${(event) => setWanted(event.currentTarget.value)}>
         ${FORMATS.map(([each, label]) => html`<option key=${each} value=${each}>${label}</option>`)}</select>
       <button type="button" class="plain square" title="Copy the ${name.toLowerCase()}" aria-label="Copy the ${name.toLowerCase()}"
-        onClick=${() => copy((byBytes ? bare() : all()).then((it) => shown(it, wanted).text), `The ${name.toLowerCase()}`)}><${Icon} name="copy" /></button>`}
+        onClick=${() => copy((byBytes ? bare() : all()).then((it) => copied(it, wanted)), `The ${name.toLowerCase()}`)}><${Icon} name="copy" /></button>`}
     </div>
     ${payload.schema?.problem && html`<p class="loss"><${Icon} name="warning" /><span>${payload.schema.problem}</span></p>`}
     ${view.kind === 'null' ? html`<p class="quiet">${none}</p>` : html`<${Shown} view=${view} root=${root} pick=${pick} />`}
-    ${payload.format === 'binary' && !payload.schema && html`<div class="bar"><${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: pick.topic }} onClick=${() => pick.onSchema(root)}>Decode with Protobuf<//></div>`}
+    ${payload.format === 'binary' && !payload.schema && pick.onSchema && html`<div class="bar"><${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: pick.topic }} onClick=${() => pick.onSchema(root)}>Decode with Protobuf<//></div>`}
     ${payload.cut && html`<div class="bar"><button type="button" onClick=${onWhole}>Show all ${bytes(payload.size)}</button><span class="quiet">Showing the first ${bytes(bytesOf(payload).length)}.</span></div>`}
   </section>`;
 }

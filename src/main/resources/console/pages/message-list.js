@@ -109,8 +109,8 @@ function Nothing({ topic, ranged, status, progress, places, onProduce }) {
   if (progress?.open_transaction_partitions?.length) return html`<${Empty} title="No matching committed messages" icon="search">The records after an open transaction were not scanned.<//>`;
   if (!offline && ranged) return html`<${Empty} title="No matching messages in this range" icon="search">Change or remove the range to search the rest of the topic.<//>`;
   if (!offline && [...places.values()].every(({ begin, end }) => begin === end)) {
-    return html`<${Empty} title="No messages" icon="messages">Produce a message, or select Live to see new messages as they arrive.
-      <br /><br /><${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} onClick=${onProduce}><${Icon} name="plus" />Produce a message<//><//>`;
+    return html`<${Empty} title="No messages" icon="messages">${onProduce ? 'Produce a message, or select' : 'Select'} Live to see new messages as they arrive.
+      ${onProduce && html`<br /><br /><${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} onClick=${onProduce}><${Icon} name="plus" />Produce a message<//>`}<//>`;
   }
   return html`<${Empty} title="No matching messages" icon="search">${offline ? 'All available records were scanned, but some partitions are offline.' : 'All records in the selected range were scanned.'}<//>`;
 }

@@ -5,11 +5,13 @@ import { useLoad } from '../lib/load.js';
 import { BY_SCHEMA, KINDS, besideSchema, bodyBySchema, complaint, encoded, isBySchema, typed } from '../lib/typed.js';
 import { layOut } from '../lib/json-text.js';
 import { useReadOnly } from '../lib/live.js';
+import { scheduleTarget } from '../lib/topics.js';
 import { Dialog } from '../components/Dialog.js';
 import { Field } from '../components/Field.js';
 import { Icon } from '../components/Icon.js';
 import { Problem, Waiting } from '../components/states.js';
 import { toast } from '../components/Toasts.js';
+import { NO_TIMING, Timing, timingHeaders } from './message-timing.js';
 
 // All formats are sent as base64, so the bytes arrive unchanged.
 const MEDIA_TYPE = 'application/vnd.kafka.binary.v2+json';
@@ -23,15 +25,25 @@ const HEADER_KINDS = [...KINDS, ['null', 'null']];
 const spread = (json) => layOut(json)?.map(([, piece]) => piece).join('') ?? json;
 const typedHeader = ({ key, value }) => ({ name: key, ...typed(value, 'text', false) });
 
-/** {key, value}: an example for each part that has a schema. It is empty if the user may not read a referenced schema. */
-async function loadExamples(topic, signal) {
-  const subjects = await get('/subjects', { subjectPrefix: `${topic}-` }, signal);
-  const example = (part) => get(path`/subjects/${topic}-${part}/versions/latest`, { format: 'example' }, signal).then(({ schema }) => [part, spread(schema)], () => [part, '']);
-  return Object.fromEntries(await Promise.all(['key', 'value'].filter((part) => subjects.includes(`${topic}-${part}`)).map(example)));
+/**
+ * {key, value}: an example for each part that has a schema. It is empty if the user may not read a referenced schema. A scheduled record has the
+ * schemas of its target.
+ */
+async function loadExamples(topic, described, signal) {
+  const target = scheduleTarget(described);
+  const { overrides = {} } = (target ? await get(path`/admin/topics/${target}`, {}, signal) : described) ?? {};
+  async function example(part) {
+    const subject = overrides[`${part}.schema.subject`] || `${target || topic}-${part}`;
+    if (!(await get('/subjects', { subjectPrefix: subject }, signal)).includes(subject)) return [];
+    return get(path`/subjects/${subject}/versions/latest`, { format: 'example' }, signal).then(({ schema }) => [[part, spread(schema)]], () => [[part, '']]);
+  }
+  return Object.fromEntries((await Promise.all(['key', 'value'].map(example))).flat());
 }
 
-/** Produces one message. `from` is a message to prefill the form with, or {}. */
-export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) {
+/** Produces one message, or schedules it if `described` is a schedule topic. `from` is a message to prefill the form with, or {}. */
+export function ProduceDialog({ topic, described, from, onDone, onClose }) {
+  const target = scheduleTarget(described);
+  const [timing, setTiming] = useState(NO_TIMING);
   const [key, setKey] = useState(typed(from.key, 'null'));
   const [value, setValue] = useState(typed(from.value, 'text'));
   const [headers, setHeaders] = useState((from.headers ?? []).map(typedHeader));
@@ -39,7 +51,7 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState(null);
   const readOnly = useReadOnly();
-  const examples = useLoad((signal) => loadExamples(topic, signal), [topic]).value;
+  const examples = useLoad((signal) => loadExamples(topic, described, signal), [topic]).value;
   const hasSchema = (part) => examples?.[part] !== undefined;
   const kinds = (part, others) => (hasSchema(part) ? [BY_SCHEMA, ...others] : others);
   useLayoutEffect(() => { // An empty form defaults to the topic's schema, which its consumers expect.
@@ -55,13 +67,13 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
     if (!ready) return;
     setBusy(true);
     setFailure(null);
-    const rest = { headers: headers.map((header) => ({ key: header.name, value: encoded(header) })), ...(partition !== '' && { partition: Number(partition) }) };
+    const rest = { headers: [...headers, ...timingHeaders(timing)].map((header) => ({ key: header.name, value: encoded(header) })), ...(partition !== '' && { partition: Number(partition) }) };
     try {
       const { offsets: [placed] } = await (isBySchema({ key, value })
         ? postAs(SCHEMA_MEDIA_TYPE, path`/topics/${topic}`, bodyBySchema({ key, value, ...rest }))
         : postAs(MEDIA_TYPE, path`/topics/${topic}`, { records: [{ key: encoded(key), value: encoded(value), ...rest }] }));
       if (placed.error_code) throw new Error(placed.message);
-      toast(`Produced to partition ${placed.partition} at offset ${placed.offset}.`);
+      toast(`${target ? 'Scheduled in' : 'Produced to'} partition ${placed.partition} at offset ${placed.offset}.`);
       onDone();
       onClose();
     } catch (error) {
@@ -72,11 +84,12 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
 
   const change = (index, changes) => setHeaders((all) => all.map((each, at) => (at === index ? { ...each, ...changes } : each)));
   const footer = html`${busy && html`<${Waiting} what="Waiting for the acknowledgment" />`}<button type="button" onClick=${onClose}>Cancel</button>
-    <button type="submit" class="primary" aria-disabled=${ready ? undefined : 'true'} title=${readOnly || undefined}>Produce</button>`;
-  return html`<${Dialog} wide title="Produce to ${topic}" onClose=${onClose} onSubmit=${produce} footer=${footer}>
+    <button type="submit" class="primary" aria-disabled=${ready ? undefined : 'true'} title=${readOnly || undefined}>${target ? 'Schedule' : 'Produce'}</button>`;
+  return html`<${Dialog} wide title=${target ? `Schedule a record for ${target}` : `Produce to ${topic}`} onClose=${onClose} onSubmit=${produce} footer=${footer}>
+    ${target && html`<${Timing} timing=${timing} byHeaders=${headers.some(({ name }) => /^(deliver|schedule)-/.test(name))} onInput=${setTiming} />`}
     <${Bytes} label="Key" kinds=${kinds('key', KEY_KINDS)} typed=${key} meant=${from.decoded?.key} onInput=${setKey} wrong=${wrong.key} rows="2" />
     <${Bytes} label="Value" kinds=${kinds('value', VALUE_KINDS)} typed=${value} meant=${from.decoded?.value} onInput=${setValue} wrong=${wrong.value} rows="8" first />
-    <${Field} class="narrow" label="Partition" kind="number" min="0" max=${partitions - 1} value=${partition} onInput=${setPartition} placeholder="automatic" name="partition" hint="If empty, the key determines the partition. Without a key, any partition is used." />
+    <${Field} class="narrow" label="Partition" kind="number" min="0" max=${(described?.partitions.length ?? 1) - 1} value=${partition} onInput=${setPartition} placeholder="automatic" name="partition" hint="If empty, the key determines the partition. Without a key, any partition is used." />
     <section class="headers" aria-label="Headers">
       <div class="bar"><h3>Headers</h3><button type="button" onClick=${() => setHeaders((all) => [...all, { name: '', kind: 'text', text: '' }])}><${Icon} name="plus" />Add header</button></div>
       ${headers.map((header, index) => html`<div class="bar" key=${index}>

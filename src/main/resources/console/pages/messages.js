@@ -8,6 +8,7 @@ import { MessageSearch, searchUrl } from '../lib/message-search.js';
 import { useLack, useNoCreation } from '../lib/rights.js';
 import { Link, setQuery, useQuery } from '../lib/router.js';
 import { useStore } from '../lib/store.js';
+import { NO_PROGRESS_RECORDS, isOrdinary, scheduleTarget } from '../lib/topics.js';
 import { count, plural } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Menu } from '../components/Menu.js';
@@ -21,7 +22,7 @@ import { MessageList, placeOf } from './message-list.js';
 import { MessageQuery, isPlace, searched } from './message-query.js';
 import { ProduceDialog } from './message-produce.js';
 import { ProtobufDialog } from './message-schema.js';
-import { SendDialog } from './message-send.js';
+import { SendDialog, UnfinishedCopies } from './message-send.js';
 import { Standing } from './message-standing.js';
 import { SaveViewDialog } from './message-view.js';
 
@@ -65,11 +66,16 @@ export function Messages({ topic, described, head }) {
   const lack = useLack({ topic: 'READ', of: topic });
   const { at: opened = '', ...rest } = { ...query, filter: new URLSearchParams(location.search).getAll('filter').filter(Boolean) };
   const at = PLACE.test(opened) ? opened : '';
-  const wanted = request(rest);
-  const asked = JSON.stringify([topic, wanted]);
+  const known = Boolean(described.value || described.error);
+  const writable = known && !described.value?.view_of;
+  const typed = request(rest);
+  // A filter must not read a masked header.
+  const hidesProgress = scheduleTarget(described.value) && !(lack && described.value.overrides['masked.fields']?.includes('headers'));
+  const wanted = hidesProgress ? { ...typed, filter: [...typed.filter, NO_PROGRESS_RECORDS] } : typed;
+  const asked = JSON.stringify([topic, wanted, known]);
   const begin = () => {
     setChosen(new Map());
-    search.start(topic, wanted);
+    if (known) search.start(topic, wanted);
   };
   const written = () => (state.status === 'end' || state.status === 'limit') && begin();
   useEffect(begin, [asked]);
@@ -93,14 +99,14 @@ export function Messages({ topic, described, head }) {
   };
   useKey('r', 'Search again', begin);
   useKey('x', 'Stop the search', () => search.stop());
-  useKey('n', 'Produce a message', () => setForm({}));
+  useKey('n', 'Produce a message', () => writable && setForm({}));
   useKey('ArrowDown', 'Next message', () => step(at ? 1 : 0));
   useKey('ArrowUp', 'Previous message', () => at && step(-1));
   useKey('Escape', 'Close the message', () => open(null));
 
   const masked = lack && state.status !== 'failed';
   const partitions = described.value?.partitions.length;
-  const noView = described.value?.view_of ? `This is already a view. Save a search of ${described.value.view_of}.` : described.value?.internal ? 'An internal topic cannot have views.' : noCreation;
+  const noView = described.value?.internal ? 'An internal topic cannot have views.' : noCreation;
   const whole = { ...wanted, follow: '', limit: '', from: wanted.follow ? 'earliest' : wanted.from, export: true };
   const matches = chosen.size ? plural(chosen.size, 'selected message') : 'all matching messages';
   return html`
@@ -108,19 +114,20 @@ export function Messages({ topic, described, head }) {
       <${Menu} label="Export" icon="download" title="Export all matching messages in full">${(close) => html`
         <a href=${prefixed(searchUrl(topic, { ...whole, fields: '' }))} download onClick=${close}>JSON Lines<small>.ndjson</small></a>
         <a href=${prefixed(searchUrl(topic, { ...whole, format: 'csv' }))} download onClick=${close}>CSV<small>.csv</small></a>`}<//>
-      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} reason=${noView} onClick=${() => setSaving(true)}>Save search as view<//>
+      ${known && isOrdinary(described.value) && html`<${ChangeButton} needs=${{ topic: 'READ', of: topic }} reason=${noView} onClick=${() => setSaving(true)}>Save search as view<//>`}
       <${ChangeButton} needs=${{ topic: 'READ', of: topic }} onClick=${() => setSending({ records: [...chosen.values()] })} title="Send ${matches} to another topic"><${Icon} name="send" />Send${chosen.size > 0 && ` ${count(chosen.size)}`}<//>
-      <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>`)}
+      ${writable && html`<${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>`}`)}
+    <${UnfinishedCopies} topic=${topic} />
     <${MessageQuery} topic=${topic} query=${rest} partitions=${partitions} onSearch=${ask} />
     <${Volume} topic=${topic} query=${rest} onChoose=${(from, to) => ask({ from: `timestamp:${from}`, to: rest.mode === 'live' ? '' : `timestamp:${to}`, mode: rest.mode === 'live' ? '' : rest.mode })} />
     <${Standing} onUncommitted=${() => ask({ isolation: 'read_uncommitted' })} state=${state} order=${wanted.order} search=${search} fields=${fields} onFields=${setFields} chosen=${chosen} onChosen=${setChosen} />
     <div class="split ${at && 'open'}">
       <${MessageList} topic=${topic} ranged=${Boolean(rest.from || rest.to || rest.partitions)} state=${state} at=${at} fields=${fields} chosen=${chosen} onChosen=${setChosen} onOpen=${open} onStep=${step} onFilter=${filterBy}
-        onProduce=${() => setForm({})} onMore=${() => state.status === 'limit' && search.more(FIRST)} />
-      ${at && html`<${MessageDetail} key=${at} topic=${topic} at=${at} onClose=${() => open(null)} onStep=${step} onCopy=${setForm} onFilter=${filterBy}
-        onSchema=${setSchema} onSend=${(message) => setSending({ records: [message] })} onField=${(field) => !fields.includes(field) && setFields([...fields, field])} />`}
+        onProduce=${writable && (() => setForm({}))} onMore=${() => state.status === 'limit' && search.more(FIRST)} />
+      ${at && html`<${MessageDetail} key=${at} topic=${topic} at=${at} onClose=${() => open(null)} onStep=${step} onCopy=${writable && setForm} onFilter=${filterBy}
+        onSchema=${writable && setSchema} onSend=${(message) => setSending({ records: [message] })} onField=${(field) => !fields.includes(field) && setFields([...fields, field])} />`}
     </div>
-    ${form && html`<${ProduceDialog} topic=${topic} from=${form} partitions=${partitions} onDone=${written} onClose=${() => setForm(null)} />`}
+    ${form && html`<${ProduceDialog} topic=${topic} from=${form} described=${described.value} onDone=${written} onClose=${() => setForm(null)} />`}
     ${schema && html`<${ProtobufDialog} topic=${topic} part=${schema} onDone=${() => { open(null); begin(); }} onClose=${() => setSchema(null)} />`}
     ${saving && html`<${SaveViewDialog} topic=${topic} query=${wanted} onClose=${() => setSaving(false)} />`}
     ${sending && html`<${SendDialog} topic=${topic} query=${whole} records=${sending.records} onClose=${() => setSending(null)} />`}`;

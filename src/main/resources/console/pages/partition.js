@@ -2,6 +2,7 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
+import { Link } from '../lib/router.js';
 import { bytes, count, exactTime, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
@@ -20,7 +21,7 @@ export default function PartitionPage({ params: { topic, partition } }) {
     async (signal) => {
       const [registered, described] = await Promise.all([get(path`/admin/topics/${topic}`, {}, signal), get(path`/admin/topics/${topic}/replicas`, REPORTED, signal)]);
       const here = ({ partition: number }) => String(number) === partition;
-      return { count: registered.partitions.length, registered: registered.partitions.find(here), replicas: described.partitions.find(here)?.replicas ?? [] };
+      return { viewOf: registered.view_of, count: registered.partitions.length, registered: registered.partitions.find(here), replicas: described.partitions.find(here)?.replicas ?? [] };
     },
     [topic, partition],
     { everyMs: 5_000 },
@@ -34,19 +35,20 @@ export default function PartitionPage({ params: { topic, partition } }) {
         ? html`<${Empty} title="Partition “${partition}” of ${topic} not found">${partitions === 1 ? 'The topic has only partition 0' : `The topic has partitions 0 to ${partitions - 1}`}. See ${topicLink(topic)}.<//>`
         : html`<${Loading} />`}<//>`;
   }
-  const { registered, replicas } = load.value;
+  const { registered, replicas, viewOf } = load.value;
   const leader = replicas.find(({ broker }) => broker === registered.leader);
   const led = registered.leader === registered.replicas[0] ? 'The preferred replica is already the leader.' : registered.leader < 0 ? 'No eligible replica is available.' : '';
   return html`<${Page}>
     <${PageHead} title=${title} about=${html`<span class="bar"><${PartitionState} partition=${registered} /><${Nodes} partition=${registered} />
         <span>Topic: ${topicLink(topic)}</span></span>`}>
       ${messagesButton(topic, { partitions: partition })}
+      ${viewOf ? html`<${Link} class="button" href=${partitionHref({ topic: viewOf, partition })}>Open ${viewOf}-${partition}<//>` : html`
       <${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${led} onClick=${() => setDialog('elect')}>Elect preferred leader<//>
       ${moving(registered) && html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('cancel')}>Cancel reassignment<//>`}
-      <${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('reassign')}>Reassign<//>
+      <${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('reassign')}>Reassign<//>`}
     <//>
     <${Problem} error=${load.error} />
-    ${registered.leader < 0 && html`<${Offline} partition=${registered} onRecreate=${() => setDialog('recreate')} onUnclean=${() => setDialog('unclean')} />`}
+    ${registered.leader < 0 && !viewOf && html`<${Offline} partition=${registered} onRecreate=${() => setDialog('recreate')} onUnclean=${() => setDialog('unclean')} />`}
     <dl class="figures">
       <${Figure} name="Leader" note="epoch ${registered.leader_epoch}">${registered.leader < 0 ? 'none' : registered.leader}<//>
       <${Figure} name="Log start offset" note="earliest available">${count(leader?.log_start_offset)}<//>
@@ -56,7 +58,7 @@ export default function PartitionPage({ params: { topic, partition } }) {
       <${Figure} name="Size" note="on the leader">${bytes(leader?.size_bytes)}<//>
     </dl>
     <${Replicas} registered=${registered} replicas=${replicas} />
-    ${registered.leader >= 0 && html`<div class="columns">
+    ${registered.leader >= 0 && !viewOf && html`<div class="columns">
       <${Segments} topic=${topic} partition=${partition} registered=${registered} />
       <${HottestKeys} topic=${topic} partition=${partition} />
     </div>`}

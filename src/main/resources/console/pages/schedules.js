@@ -1,13 +1,17 @@
+import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
+import { useNoCreation } from '../lib/rights.js';
 import { Link } from '../lib/router.js';
 import { count, duration, plural, time } from '../lib/format.js';
+import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
-import { Badge, PageHead } from '../components/parts.js';
+import { Badge, ChangeButton, PageHead } from '../components/parts.js';
 import { Empty, Incomplete, Loaded } from '../components/states.js';
 import { topicLink } from './links.js';
+import { CreateScheduleDialog } from './schedule-create.js';
 
 /** Records are briefly overdue while they are being delivered. */
 const LATE_MS = 5_000;
@@ -32,12 +36,17 @@ export const useSchedules = () => useLoad((signal) => get('/admin/schedules', {}
 /** Topics that have a schedule.target. */
 export default function SchedulesPage() {
   const load = useSchedules();
+  const [creating, setCreating] = useState(false);
+  const noCreation = useNoCreation();
   const schedules = load.value?.schedules ?? [];
   return html`<${Page}>
-    <${PageHead} title="Schedules" about=${load.value ? plural(schedules.length, 'schedule topic') : ' '} />
+    <${PageHead} title="Schedules" about=${load.value ? plural(schedules.length, 'schedule topic') : ' '}>
+      <${ChangeButton} class="primary" reason=${noCreation} onClick=${() => setCreating(true)}><${Icon} name="plus" />Create schedule topic<//>
+    <//>
     <${Incomplete} unresponsive=${load.value?.unresponsive_brokers} what="Pending records" />
     <${Loaded} from=${load} what="Loading schedules">${() => (schedules.length === 0
-      ? html`<${Empty} icon="clock" title="No schedule topics">Create a topic with the config <code>schedule.target</code> to deliver records to another topic later or repeatedly.<//>`
+      ? html`<${Empty} icon="clock" title="No schedule topics">A schedule topic delivers its records to another topic later or repeatedly.<//>`
       : html`<${Table} label="Schedule topics" columns=${COLUMNS} rows=${schedules} rowKey=${({ topic }) => topic} />`)}<//>
+    ${creating && html`<${CreateScheduleDialog} onClose=${() => setCreating(false)} />`}
   <//>`;
 }

@@ -4,13 +4,14 @@ import { get, patch, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { useLack, useNoCreation, useSeesCluster } from '../lib/rights.js';
 import { Link, navigate, partOf, useQuery } from '../lib/router.js';
-import { bytes, bytesPerSecond, compact, count, duration, orUnknown, perSecond, plural } from '../lib/format.js';
+import { isEditable, isOrdinary, scheduleTarget } from '../lib/topics.js';
+import { bytes, bytesPerSecond, count, duration, orUnknown, perSecond, plural, storedRecords } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
 import { Settings } from '../components/Settings.js';
 import { Badge, ChangeButton, Figure, PageHead, Tabs } from '../components/parts.js';
 import { Failed, Loaded, Loading, Problem } from '../components/states.js';
-import { accessHref, topicHref, topicTabHref } from './links.js';
+import { accessHref, topicHref, topicLink, topicTabHref } from './links.js';
 import { Messages } from './messages.js';
 import { SendDialog } from './message-send.js';
 import { AddPartitionsDialog, DeleteTopicDialog, DescribeTopicDialog, EmptyTopicDialog, PROTECTION, ProtectionDialog } from './topic-changes.js';
@@ -34,14 +35,14 @@ export default function TopicPage({ params: { topic: name } }) {
   const noCreation = useNoCreation();
   const close = () => setDialog('');
   const topic = useLoad((signal) => get(path`/admin/topics/${name}`, {}, signal), [name], { everyMs: 5_000 });
-  const figures = useLoad((signal) => get('/admin/topic-figures', { topics: name }, signal), [name], { everyMs: 5_000 });
+  const figures = useLoad((signal) => get('/admin/topic-figures', { topics: name, count: true }, signal), [name], { everyMs: 5_000 });
   const configs = useLoad((signal) => get(path`/admin/topics/${name}/configs`, {}, signal), [name]);
   if (!topic.value) {
     return html`<${Page}><${PageHead} title=${name} />${topic.error ? html`<${Failed} error=${topic.error} retry=${topic.reload} about=${{ list: 'topics', name, href: topicHref }} />` : html`<${Loading} />`}<//>`;
   }
   const { partitions, internal } = topic.value;
   const protectedReason = internal ? 'This is an internal topic.' : '';
-  const viewReason = topic.value.view_of ? `This is a read-only view of ${topic.value.view_of}.` : '';
+  const ordinary = isOrdinary(topic.value);
   const isProtected = topic.value.overrides[PROTECTION]?.trim().toLowerCase() === 'true';
   const deletionReason = protectedReason || (isProtected ? 'The topic has deletion protection.' : '');
   const changed = () => {
@@ -49,14 +50,14 @@ export default function TopicPage({ params: { topic: name } }) {
     setRevision(revision + 1); // Restarts the search, whose records may be gone.
   };
   const tabs = html`<${Tabs} current=${tab} href=${(each) => topicTabHref(name, each)} tabs=${[['messages', 'Messages'], ['partitions', 'Partitions', count(partitions.length)],
-    ['groups', 'Groups'], ['clients', 'Clients'], ['views', 'Views and schedules'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />`;
+    ['groups', 'Groups'], ['clients', 'Clients'], ...(ordinary ? [['views', 'Views and schedules']] : []), ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />`;
   return html`<${Page} fills=${!['groups', 'views', 'analysis'].includes(tab)}>
     <${PageHead} title=${name} about=${html`<${About} topic=${topic.value} configs=${configs.value?.configs} />`}>
       <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('about')} reason=${protectedReason}>Edit details<//>
       <${ChangeButton} onClick=${() => setDialog('clone')} reason=${protectedReason || noCreation} title="Create a topic with the same configuration"><${Icon} name="copy" />Clone<//>
-      <${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason || viewReason}><${Icon} name="plus" />Add partitions<//>
+      ${ordinary && html`<${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason}><${Icon} name="plus" />Add partitions<//>`}
       <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('protection')} reason=${protectedReason}>${isProtected ? 'Unprotect' : 'Protect'}<//>
-      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${deletionReason || viewReason}>Empty<//>
+      ${!topic.value.view_of && html`<${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${deletionReason}>Empty<//>`}
       <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${deletionReason}>Delete<//>
     <//>
     <${Problem} error=${topic.error} />
@@ -72,7 +73,7 @@ export default function TopicPage({ params: { topic: name } }) {
     ${tab === 'groups' && html`<${TopicGroups} topic=${name} />`}
     ${tab === 'groups' && topic.value.overrides['retention.hold.groups'] && html`<${TopicHolds} topic=${name} />`}
     ${tab === 'settings' && html`<${Loaded} from=${configs} what="Loading the configuration">${({ configs: all }) =>
-      html`<${Settings} configs=${all} of="topic ${name}" own="DYNAMIC_TOPIC" needs=${{ topic: 'ALTER_CONFIGS', of: name }} onDone=${changed}
+      html`<${Settings} configs=${all} of="topic ${name}" own="DYNAMIC_TOPIC" needs=${{ topic: 'ALTER_CONFIGS', of: name }} editable=${(key) => isEditable(topic.value, key)} onDone=${changed}
         save=${(changes, dryRun) => patch(path`/admin/topics/${name}/configs`, { configs: changes }, { dry_run: dryRun })} />`}<//>`}
     ${dialog === 'clone' && html`<${CloneDialog} topic=${topic.value} onClose=${close} onSend=${(target) => setDialog({ target })} />`}
     ${dialog.target && html`<${SendDialog} topic=${name} query=${{}} records=${[]} target=${dialog.target} onClose=${close} />`}
@@ -84,13 +85,13 @@ export default function TopicPage({ params: { topic: name } }) {
   <//>`;
 }
 
-/** Clones a topic, and optionally copies its records once the clone exists. */
+/** Clones a topic, and optionally copies its records. A view cannot take any, and a schedule topic would deliver them again. */
 function CloneDialog({ topic, onClose, onSend }) {
   const [records, setRecords] = useState(false);
   // The dialog closes itself on success, so the next step is deferred until then.
   const done = ({ topic_name: name }) => setTimeout(() => (records ? onSend(name) : navigate(topicHref(name))));
   return html`<${CreateTopicDialog} from=${likeTopic(topic)} title="Clone ${topic.name}" onClose=${onClose} onDone=${done}>
-    <label class="check"><input type="checkbox" checked=${records} onChange=${(event) => setRecords(event.currentTarget.checked)} />Also copy the records</label><//>`;
+    ${isOrdinary(topic) && html`<label class="check"><input type="checkbox" checked=${records} onChange=${(event) => setRecords(event.currentTarget.checked)} />Also copy the records</label>`}<//>`;
 }
 
 const overrides = (loaded) => (loaded ? count(loaded.configs.filter(({ source }) => source === 'DYNAMIC_TOPIC').length) : undefined);
@@ -102,6 +103,7 @@ function About({ topic, configs }) {
   return html`${topic.description && html`<span class="described">${topic.description}</span>`}<span class="bar">
     ${topic.owner && html`<span>Owner: <strong>${topic.owner}</strong></span>`}
     ${topic.view_of && html`<span>View of <${Link} href=${topicHref(topic.view_of)}>${topic.view_of}<//></span>`}
+    ${scheduleTarget(topic) && html`<span><${Link} href=${path`/console/schedules/${topic.name}`}>Schedule topic<//> for ${topicLink(scheduleTarget(topic))}</span>`}
     ${topic.internal && html`<${Badge}>internal<//>`}
     ${topic.leaderless > 0 && html`<${Badge} tone="bad">${plural(topic.leaderless, 'partition')} offline<//>`}
     ${topic.under_replicated > 0 && html`<${Badge} tone="warn">${plural(topic.under_replicated, 'partition')} under-replicated<//>`}
@@ -136,7 +138,7 @@ function Figures({ topic, figures, configs }) {
   const sizeBound = size === undefined ? ' ' : size === NO_BOUND ? 'no size limit' : `${bytes(Number(size))} per partition`;
   return html`<dl class="figures">
     <${Figure} name="Partitions" note=${replicas(topic.partitions)}>${count(topic.partitions.length)}<//>
-    <${Figure} name="Records" note="from start to end offset">${orUnknown(compact, figures?.records)}<//>
+    <${Figure} name="Records" note="committed">${storedRecords(figures)}<//>
     <${Figure} name="Size" note="leader replicas">${orUnknown(bytes, figures?.size_bytes)}<//>
     <${Figure} name="In" note=${perSecond(figures?.records_in_per_s).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, figures?.bytes_in_per_s)}<//>
     <${Figure} name="Out" note="to consumers">${orUnknown(bytesPerSecond, figures?.bytes_out_per_s)}<//>

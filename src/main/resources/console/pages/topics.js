@@ -6,7 +6,7 @@ import { useKey } from '../lib/keys.js';
 import { useCluster, useReadOnly } from '../lib/live.js';
 import { useNoCreation, useSeesCluster } from '../lib/rights.js';
 import { Link, navigate, useQuery } from '../lib/router.js';
-import { bytes, bytesPerSecond, compact, count, orUnknown, plural } from '../lib/format.js';
+import { bytes, bytesPerSecond, count, orUnknown, plural, storedRecords } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Icon } from '../components/Icon.js';
 import { SearchBox } from '../components/SearchBox.js';
@@ -21,14 +21,14 @@ import { ConfigureTopicsDialog, DeleteTopicsDialog, EmptyTopicsDialog } from './
 const PAGE_SIZE = 100;
 
 const columns = (chosen, choose, owned, troubled) => [
-  { key: 'choose', title: 'Select', hidden: true, spare: true, width: '38px', cell: ({ name, internal }) => !internal && html`<input type="checkbox" aria-label="Select ${name}"
-    checked=${chosen.has(name)} onChange=${(event) => choose(name, event.currentTarget.checked)} />` },
+  { key: 'choose', title: 'Select', hidden: true, spare: true, width: '38px', cell: (topic) => !topic.internal && html`<input type="checkbox" aria-label="Select ${topic.name}"
+    checked=${chosen.has(topic.name)} onChange=${(event) => choose(topic, event.currentTarget.checked)} />` },
   { key: 'name', title: 'Name', sortable: true, least: 124, cell: ({ name, description, view_of: viewOf }) => html`${topicLink(name)}${viewOf && html` <small>view of ${viewOf}</small>`}${description && html` <small title=${description}>${description}</small>`}` },
   ...(owned ? [{ key: 'owner', title: 'Owner', spare: true, width: '130px', cell: ({ owner }) => html`<span title=${owner}>${owner}</span>` }] : []),
   { key: 'state', title: 'State', spare: true, width: troubled ? '160px' : '92px', cell: (topic) => html`<${TopicState} topic=${topic} />` },
   { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '102px', cell: ({ partitions }) => count(partitions) },
   { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '84px', cell: ({ replication_factor: replicas }) => replicas },
-  { key: 'records', title: 'Records', number: true, sortable: true, width: '92px', about: 'From start to end offset, so transaction markers, aborted records and compacted records count too', cell: (topic) => (topic.view_of ? '–' : orUnknown(compact, topic.records)) },
+  { key: 'records', title: 'Records', number: true, sortable: true, width: '92px', about: 'Committed records. ~ marks an estimate', cell: (topic) => (topic.view_of ? '–' : storedRecords(topic)) },
   { key: 'size', title: 'Size', number: true, sortable: true, width: '88px', about: 'Total size of the leader replicas', cell: (topic) => (topic.view_of ? '–' : orUnknown(bytes, topic.size_bytes)) },
   { key: 'rate', title: 'Bytes in', spare: true, number: true, sortable: true, width: '96px', cell: (topic) => (topic.view_of ? '–' : orUnknown(bytesPerSecond, topic.bytes_in_per_s)) },
   { key: 'out', title: 'Bytes out', spare: true, number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
@@ -42,7 +42,7 @@ function TopicState({ topic }) {
 }
 
 async function ask(query, page, signal) {
-  const { total, topics } = await get('/admin/topics', { ...query, ...REPORTED, page, page_size: PAGE_SIZE }, signal);
+  const { total, topics } = await get('/admin/topics', { ...query, ...REPORTED, count: true, page, page_size: PAGE_SIZE }, signal);
   return { total, rows: topics };
 }
 
@@ -51,24 +51,24 @@ export default function TopicsPage() {
   const [query, setQuery] = useQuery();
   const { search = '', internal = '', sort = '', order = '' } = query;
   const [dialog, setDialog] = useState('');
-  const [chosen, setChosen] = useState(new Set());
+  const [chosen, setChosen] = useState(new Map());
   const readOnly = useReadOnly();
   const noCreation = useNoCreation();
   const seesCluster = useSeesCluster();
   const pages = usePages((page, signal) => ask({ search, internal, sort, order }, page, signal), [search, internal, sort, order], { pageSize: PAGE_SIZE, everyMs: 5_000 });
   useKey('c', 'Create a topic', () => !readOnly && !noCreation && setDialog('create'));
   const close = () => setDialog('');
-  const choose = (name, yes) => setChosen((before) => {
-    const next = new Set(before);
-    if (yes) next.add(name);
-    else next.delete(name);
+  const choose = (topic, yes) => setChosen((before) => {
+    const next = new Map(before);
+    if (yes) next.set(topic.name, topic);
+    else next.delete(topic.name);
     return next;
   });
   const several = {
-    topics: [...chosen].sort(),
+    topics: [...chosen.keys()].sort(),
     onClose: close,
     onDone: () => {
-      setChosen(new Set());
+      setChosen(new Map());
       pages.reload();
     },
   };
@@ -84,9 +84,9 @@ export default function TopicsPage() {
       <label class="check"><input type="checkbox" checked=${internal === 'true'} onChange=${(event) => setQuery({ internal: event.currentTarget.checked && 'true' })} />Show internal topics</label>
       <${ReportAge} of=${pages.total ? [pages.rowAt(0)] : []} />
       ${chosen.size > 0 && html`<span class="push bar"><span>${plural(chosen.size, 'topic')} selected</span>
-        <button type="button" class="link" onClick=${() => setChosen(new Set())}>Clear selection</button>
+        <button type="button" class="link" onClick=${() => setChosen(new Map())}>Clear selection</button>
         <${ChangeButton} onClick=${() => setDialog('configure')}>Edit config<//>
-        <${ChangeButton} class="danger" onClick=${() => setDialog('empty')}>Empty<//>
+        ${[...chosen.values()].some((topic) => !topic.view_of) && html`<${ChangeButton} class="danger" onClick=${() => setDialog('empty')}>Empty<//>`}
         <${ChangeButton} class="danger" onClick=${() => setDialog('delete')}>Delete<//></span>`}
     </div>
     ${pages.error && pages.total !== undefined && html`<${Problem} error=${pages.error} />`}

@@ -3,13 +3,18 @@ package io.millrace.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,6 +62,7 @@ class AccessPageIT {
                         "listeners", "PLAINTEXT://127.0.0.1:" + port + ",SASL_PLAINTEXT://127.0.0.1:" + SASL_PORT,
                         "group.initial.rebalance.delay.ms", "0",
                         "http.login", "true",
+                        "audit.to", "topic",
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "super.users", "User:ANONYMOUS;User:admin"));
         node.start();
@@ -187,6 +193,49 @@ class AccessPageIT {
         browser.await("dialog .plan", "will lose READ on topic topic-00000");
         assertThat(browser.obstacles()).isEmpty();
         browser.press("Cancel");
+    }
+
+    @Test
+    @RequiresFeature({"queues", "search"})
+    void aWorkerGetsItsPermissionsFromATemplateAndTheAuditLogNamesItsQueue() {
+        assertThat(send("admin", PASSWORD, "PUT", "/admin/queues/mails", "{}").status())
+                .isEqualTo(200);
+        send("admin", PASSWORD, "POST", "/api/v1/topics/mails/records", "{\"to\":\"ann\"}");
+        browser.open("/console/access");
+        browser.press("Create user");
+        browser.type("dialog [name=user]", "mailer");
+        browser.await("dialog .plan", "mailer will be able to authenticate");
+        browser.press("Create user");
+        String password = browser.await("dialog .secret code").getText();
+
+        browser.press("Grant permissions");
+        browser.click("dialog [name=recipe] option", "jobs of a queue");
+        browser.type("dialog [name=queue]", "mails");
+        browser.await("dialog .plan", "Allow READ on topic mails for mailer");
+        browser.screenshot("access-worker");
+        browser.press("Grant permissions");
+
+        browser.await(".toast", "2 ACLs created");
+        assertThat(send("mailer", password, "GET", "/admin/queues/mails", "").body())
+                .contains("waiting");
+        Await.until(
+                "the worker gets the job",
+                () -> send("mailer", password, "POST", "/api/v1/topics/mails/queues/mails/receive", "{}")
+                        .body()
+                        .contains("receipt"));
+        send("admin", PASSWORD, "DELETE", "/admin/queues/mails", "");
+        browser.until("the deletion is in the audit log", () -> {
+            browser.open("/console/audit?search=mails");
+            return browser.await(".deed").getText().contains("Deleted queue mails") ? true : null;
+        });
+        browser.await(".deed", "Created or changed queue mails");
+        browser.screenshot("audit-queue");
+    }
+
+    private static HttpProbe.Answer send(String user, String password, String method, String path, String json) {
+        String login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        return new HttpProbe(node.http())
+                .send(method, path, "application/json", json, "Authorization", "Basic " + login);
     }
 
     @Test

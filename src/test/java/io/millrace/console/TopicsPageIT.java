@@ -12,7 +12,9 @@ import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -337,5 +339,33 @@ class TopicsPageIT {
                     .as(page)
                     .isEqualTo(0L);
         }
+    }
+
+    @Test
+    void listsTheRecordsThatADeletionCounts(FatJarNode node) throws Exception {
+        http.createTopic("counted", 2);
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.bootstrap(), "transactional.id", "counted");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            for (int number = 0; number < 4; number++) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("counted", number % 2, "k", "v"))
+                        .get();
+                if (number == 0) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                }
+            }
+        }
+
+        browser.open("/console/topics?search=counted");
+
+        String cell = "return document.querySelector('tbody tr')?.cells[[...document.querySelectorAll('th')]"
+                + ".findIndex(th => th.textContent.startsWith('Records'))]?.textContent ?? ''";
+        browser.until("3 records are listed", () -> browser.script(cell).equals("3") ? true : null);
+        browser.open("/console/topics/counted");
+        browser.press("Delete");
+        browser.await("dialog .plan", "3 records");
     }
 }

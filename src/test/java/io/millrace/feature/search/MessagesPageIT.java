@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** Messages in the console: written, found, followed, looked at, saved. */
 @ExtendWith(ConsoleExtension.class)
@@ -143,6 +144,42 @@ class MessagesPageIT {
         browser.screenshot("messages-live");
         browser.press("Stop");
         browser.await(".standing", "Stopped");
+    }
+
+    @Test
+    void aResumedTailKeepsTheNewestMessageFirst(HttpProbe http, BrowserSession browser) {
+        http.createTopic("page-resumed", 1);
+        produce(http, "page-resumed", 0, 2);
+        browser.open("/console/messages/page-resumed?mode=live&from=earliest");
+        browser.await(".standing", "2 matches");
+        browser.press("Stop");
+        produce(http, "page-resumed", 2, 4);
+
+        browser.press("Resume");
+        produce(http, "page-resumed", 4, 5);
+
+        browser.await(".standing", "5 matches");
+        browser.await(".standing", "Tailing");
+        assertThat(browser.all("tbody a")).extracting(WebElement::getText).containsExactly("4", "3", "2", "1", "0");
+    }
+
+    @Test
+    void copiesBytesToTheClipboardWithoutTheirLayout(HttpProbe http, BrowserSession browser) {
+        http.createTopic("page-bytes", 1);
+        http.postKafka("/topics/page-bytes", "binary", "{\"records\":[{\"value\":\"/wBB\"}]}");
+        browser.open("/console/messages/page-bytes?at=0:0");
+        browser.await(".detail pre.hex", "ff 00 41");
+        browser.script(
+                "window.copies = []; navigator.clipboard.writeText = async (text) => copies.push(text); return 0");
+
+        for (String format : List.of("Auto", "Text", "Integer")) {
+            browser.click("select[aria-label='Value format'] option", format);
+            browser.press("Copy the value");
+        }
+
+        browser.until(
+                "three copies", () -> browser.script("return copies.length").equals(3L) ? true : null);
+        assertThat(browser.script("return copies")).isEqualTo(List.of("ff0041", "ff0041", "ff0041"));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.millrace.feature.search;
 
+import org.openqa.selenium.WebElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
@@ -331,6 +333,91 @@ class WorkbenchIT {
     }
 
     @Test
+    void aCopySurvivesAClosedDialogAndAReload() {
+        http.createTopic("reloaded", 2);
+        http.createTopic("reloaded-target", 2);
+        http.produceNumbers("reloaded", 0, 280);
+        Copies copies = new Copies(http);
+        browser.open("/console/messages/reloaded");
+        browser.press("Send");
+        browser.type("dialog [name=target]", "reloaded-target");
+        browser.type("dialog [name=rate]", "3");
+        browser.press("Send 280");
+        browser.await("dialog .meter");
+
+        browser.keys(Keys.ESCAPE);
+        browser.await(".toast", "continues");
+        browser.await(".unfinished-copy", "is running");
+        int atClose = copies.export("reloaded-target", "").size();
+        Await.until(
+                "the copy continues", () -> copies.export("reloaded-target", "").size() > atClose + 2);
+        browser.open("/console/messages/reloaded");
+
+        browser.await(".unfinished-copy", "is unfinished");
+        browser.screenshot("copy-unfinished");
+        assertThat(browser.obstacles()).isEmpty();
+        browser.press("Send");
+        browser.type("dialog [name=target]", "reloaded-target");
+        browser.await("dialog .plan", "Resume sends the rest");
+        browser.screenshot("copy-resume");
+        browser.type("dialog [name=rate]", "100000");
+        browser.press("Resume");
+        browser.await("dialog .plan a", "View messages");
+        browser.await("dialog .plan", "280 of 280 sent");
+        assertThat(copies.export("reloaded-target", "")).hasSize(280);
+        browser.open("/console/messages/reloaded");
+        browser.await(".standing", "280 matches");
+        assertThat(browser.all(".unfinished-copy")).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedCopyIsNamedInAnotherPlanUntilItIsDiscarded() {
+        http.createTopic("discarded", 1);
+        http.createTopic("discarded-target", 1);
+        http.produceNumbers("discarded", 0, 200);
+        browser.open("/console/messages/discarded");
+        browser.press("Send");
+        browser.type("dialog [name=target]", "discarded-target");
+        browser.type("dialog [name=rate]", "1");
+        browser.press("Send 200");
+        browser.press("Stop");
+        browser.open("/console/messages/discarded?key=19");
+        browser.press("Send");
+        browser.type("dialog [name=target]", "discarded-target");
+        browser.await("dialog .plan", "Another copy to discarded-target is unfinished");
+        browser.press("Cancel");
+
+        browser.press("Continue copy");
+        browser.press("Discard the rest");
+
+        browser.awaitNo(".unfinished-copy");
+        assertThat(browser.script("return Object.keys(localStorage).filter(key => key.includes('.copy.'))"))
+                .isEqualTo(List.of());
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void aTopicOfPlainProtobufGetsNoSchemaId() {
+        http.createTopic("plain-proto", 1);
+        http.postKafka("/topics/plain-proto", "binary", "{\"records\":[{\"value\":\"CAc=\"}]}");
+        browser.open("/console/messages/plain-proto?at=0:0");
+        browser.press("Decode with Protobuf");
+        browser.type("dialog [name=schema]", "syntax = \"proto3\"; message Order { int32 id = 1; }");
+        browser.press("Apply");
+        browser.await("tbody code", "{\"id\":7}");
+        browser.press("Produce");
+        browser.await("dialog select[name=value-as] option[value=schema]:checked");
+        browser.type("dialog textarea[name=value]", "{\"id\":8}");
+
+        browser.press("Produce");
+
+        browser.await("tbody code", "{\"id\":8}");
+        JsonObject stored =
+                http.get("/topics/plain-proto/partitions/0/records/1").json();
+        assertThat(stored.getJsonObject("value").getString("text")).isEqualTo("0808");
+    }
+
+    @Test
     void aCloneKeepsThePartitionOfEachRecord() {
         http.createTopic("placed", 3);
         http.postKafka(
@@ -383,5 +470,21 @@ class WorkbenchIT {
         assertThat(http.get("/topics/bench-view/search?export=true").body().lines())
                 .hasSize(3)
                 .allMatch(line -> line.contains("***"));
+        browser.click("tbody td code", "k6");
+        browser.await(".detail pre.json");
+        assertThat(browser.all("main button, main .tabs a").stream().map(WebElement::getText).toList().toString())
+                .contains("Send", "Delete")
+                .doesNotContain(
+                        "Produce", "Copy to form", "Add partitions", "Empty", "Save search", "Views and schedules");
+        browser.press("Clone");
+        assertThat(browser.await("dialog").getText()).doesNotContain("Also copy");
+        browser.open("/console/topics/bench-view?tab=settings");
+        browser.await("[aria-label='Edit view.filter']");
+        assertThat(browser.all("[aria-label='Edit retention.ms'], [aria-label='Edit view.of']"))
+                .isEmpty();
+        browser.open("/console/partitions/bench-view/0");
+        browser.await("a", "Open bench-0");
+        browser.screenshot("view-partition");
+        assertThat(browser.await("main").getText()).doesNotContain("Reassign", "Elect");
     }
 }
