@@ -1,6 +1,5 @@
 package io.millrace.feature.search;
 
-import org.openqa.selenium.WebElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** The list of messages as the place where people work. */
 @ExtendWith(ConsoleExtension.class)
@@ -472,7 +472,10 @@ class WorkbenchIT {
                 .allMatch(line -> line.contains("***"));
         browser.click("tbody td code", "k6");
         browser.await(".detail pre.json");
-        assertThat(browser.all("main button, main .tabs a").stream().map(WebElement::getText).toList().toString())
+        assertThat(browser.all("main button, main .tabs a").stream()
+                        .map(WebElement::getText)
+                        .toList()
+                        .toString())
                 .contains("Send", "Delete")
                 .doesNotContain(
                         "Produce", "Copy to form", "Add partitions", "Empty", "Save search", "Views and schedules");

@@ -2,6 +2,7 @@ package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.BrokerHttpClient.Response;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Outcome;
 import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.ParsedSchema;
@@ -13,7 +14,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A client for any schema registry that implements Confluent's REST API. Thread-safe because it has no mutable state.
@@ -45,6 +48,17 @@ final class SchemaClient {
     Optional<Latest> latest(String subject) {
         return get("/subjects/" + BrokerHttpClient.urlEncode(subject) + "/versions/latest")
                 .map(found -> new Latest(found.getInteger("id"), parsed(found)));
+    }
+
+    /** Returns a topic's own configs, or none if the server is another registry, or does not show the topic. */
+    Map<String, String> topicConfigs(String topic) {
+        try {
+            return get("/admin/topics/" + BrokerHttpClient.urlEncode(topic)).stream()
+                    .flatMap(described -> described.getJsonObject("overrides", new JsonObject()).stream())
+                    .collect(Collectors.toMap(Map.Entry::getKey, config -> String.valueOf(config.getValue())));
+        } catch (CommandFailure onlyRegistry) {
+            return Map.of(); // The request for the schema reports a server that does not work at all.
+        }
     }
 
     private Outcome<ParsedSchema> parsed(JsonObject schema) {

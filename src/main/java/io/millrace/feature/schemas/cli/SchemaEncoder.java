@@ -10,37 +10,44 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
 import io.millrace.common.text.JsonNotation;
+import io.millrace.feature.schemas.payload.WrittenSubject;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.http.decoding.PayloadRole;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes JSON with the latest schemas of a topic, as a registry serializer would. Keys remain text if the topic has
+ * Serializes JSON with the latest schemas of a topic, as its consumers expect it. Keys remain text if the topic has
  * no key schema. Immutable.
  */
 final class SchemaEncoder implements RecordSerdes.Encoder {
     private final Optional<RegisteredSchema> key;
     private final Optional<RegisteredSchema> value;
 
-    private record RegisteredSchema(int id, ParsedSchema schema) {}
+    private record RegisteredSchema(int id, ParsedSchema schema, boolean isPrefixed) {}
 
     /** Fetches the schemas of a topic. Fails the command if there is no value schema. */
     SchemaEncoder(SchemaClient registry, String topic) {
-        this.value = latestSchema(registry, topic + "-value");
-        this.key = latestSchema(registry, topic + "-key");
+        Map<String, String> configs = registry.topicConfigs(topic);
+        WrittenSubject values = WrittenSubject.of(topic, configs, PayloadRole.VALUE);
+        this.value = latestSchema(registry, values);
+        this.key = latestSchema(registry, WrittenSubject.of(topic, configs, PayloadRole.KEY));
         if (value.isEmpty()) {
-            throw CommandFailure.failed("Subject " + topic
-                    + "-value has no schema. Register one with: millrace schema register " + topic + "-value FILE");
+            throw CommandFailure.failed("Subject " + values.name()
+                    + " has no schema. Register one with: millrace schema register " + values.name() + " FILE");
         }
     }
 
-    private static Optional<RegisteredSchema> latestSchema(SchemaClient registry, String subject) {
-        return registry.latest(subject)
+    private static Optional<RegisteredSchema> latestSchema(SchemaClient registry, WrittenSubject subject) {
+        return registry.latest(subject.name())
                 .map(latest -> new RegisteredSchema(
-                        latest.id(), orFailure(latest.schema(), () -> "Subject " + subject + ": ")));
+                        latest.id(),
+                        orFailure(latest.schema(), () -> "Subject " + subject.name() + ": "),
+                        subject.isPrefixed()));
     }
 
     @Override
@@ -68,7 +75,11 @@ final class SchemaEncoder implements RecordSerdes.Encoder {
         byte[] encoded = orFailure(
                 latestSchema.get().schema().encode(text, JsonNotation.PLAIN),
                 () -> where + ": cannot serialize " + LineFormat.shortened(json) + ". ");
-        return WireFormat.withId(latestSchema.get().id(), encoded);
+        return latestSchema.get().isPrefixed()
+                ? WireFormat.withId(latestSchema.get().id(), encoded)
+                : WireFormat.withoutId(latestSchema.get().schema().type(), encoded)
+                        .orElseThrow(() -> CommandFailure.failed(where + ": use the first message type of the schema,"
+                                + " because the topic's config names the subject and its records name no type."));
     }
 
     private static <T> T orFailure(Outcome<T> outcome, Supplier<String> before) {

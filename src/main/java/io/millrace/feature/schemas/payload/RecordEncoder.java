@@ -93,16 +93,15 @@ final class RecordEncoder {
                     .compose(this::byId)
                     .map(Optional::of);
         }
-        boolean isPrefixed = !TopicSchemas.isUnprefixed(configs, role);
-        String subject = TopicSchemas.subject(topic, isPrefixed ? Map.of() : configs, role);
-        return schemas.latest(subject).map(latest -> {
+        WrittenSubject subject = WrittenSubject.of(topic, configs, role);
+        return schemas.latest(subject.name()).map(latest -> {
             if (latest.isEmpty() && role == PayloadRole.VALUE) {
                 throw new RequestRejectedException(
                         ProblemCode.BAD_RECORD,
-                        "Subject " + subject
+                        "Subject " + subject.name()
                                 + " has no schema to encode the records with. Register a schema, or send one in value_schema to /topics/{topic}.");
             }
-            return latest.map(found -> new ResolvedSchema(found.id(), found.schema(), isPrefixed));
+            return latest.map(found -> new ResolvedSchema(found.id(), found.schema(), subject.isPrefixed()));
         });
     }
 

@@ -40,21 +40,10 @@ record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value, Predicat
 
     /** Returns the subject of a topic's keys or values. */
     static String subject(String topic, Map<String, String> settings, PayloadRole role) {
-        String part = part(role);
+        String part = role == PayloadRole.KEY ? "key" : "value";
         String subject = settings.getOrDefault(part + ".schema.subject", "");
         String viewed = settings.getOrDefault(ViewRegistration.OF, "");
         return subject.isEmpty() ? (viewed.isBlank() ? topic : viewed) + "-" + part : subject;
-    }
-
-    /** Returns whether a topic's keys or values are written without a schema ID. Validation requires one. */
-    static boolean isUnprefixed(Map<String, String> settings, PayloadRole role) {
-        return !settings.getOrDefault(part(role) + ".schema.subject", "").isEmpty()
-                && !Boolean.parseBoolean(settings.getOrDefault("confluent." + part(role) + ".schema.validation", "")
-                        .strip());
-    }
-
-    private static String part(PayloadRole role) {
-        return role == PayloadRole.KEY ? "key" : "value";
     }
 
     private static Future<Optional<SchemaTag>> newest(SchemaLookup schemas, String subject) {

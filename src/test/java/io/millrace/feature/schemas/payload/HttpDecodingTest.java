@@ -379,6 +379,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void aTopicThatNamesItsSubjectIsWrittenWithoutSchemaIds() {
         int id = register("plain-file", "PROTOBUF", "syntax = \"proto3\"; message Order { int32 id = 1; }");
         http.post("/admin/topics", """
@@ -386,11 +387,12 @@ class HttpDecodingTest {
 
         http.postKafka("/topics/plain", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
         http.post("/api/v1/topics/plain/records?encode=true", "{\"id\":8}");
+        command(0, "{\"id\":9}", "produce", "plain", "--encode");
         http.postKafka(
                 "/topics/plain", "protobuf", "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{\"id\":900}}]}");
 
         assertThat(matches(http.get("/topics/plain/search?order=oldest")))
                 .extracting(match -> match.getJsonObject("value").getString("text"))
-                .containsExactly("0807", "0808", "00" + HexFormat.of().toHexDigits(id) + "00088407");
+                .containsExactly("0807", "0808", "0809", "00" + HexFormat.of().toHexDigits(id) + "00088407");
     }
 }
