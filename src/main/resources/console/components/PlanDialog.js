@@ -9,6 +9,9 @@ import { toast } from './Toasts.js';
 
 const SETTLE_MS = 250;
 
+/** The query of a dry run, or of the change that follows it. The broker rejects the change if it would affect other objects than the plan that is shown. */
+export const planned = (dryRun, shown) => ({ dry_run: dryRun, plan_id: shown?.plan_id });
+
 /** Debounces a text. */
 function useSettled(text) {
   const [settled, setSettled] = useState(text);
@@ -38,9 +41,9 @@ export function PlanDialog({
   const readOnly = useReadOnly();
   const wanted = JSON.stringify(inputs);
   const settled = useSettled(wanted);
-  const planned = useLoad(() => (ready ? run(true) : Promise.resolve(null)), [ready, settled]);
-  const answered = ready && settled === wanted && !planned.loading && !planned.error && planned.value && worth(planned.value);
-  const name = typeof confirm === 'string' ? confirm : planned.value ? confirm(planned.value) : '';
+  const load = useLoad(() => (ready ? run(true) : Promise.resolve(null)), [ready, settled]);
+  const answered = ready && settled === wanted && !load.loading && !load.error && load.value && worth(load.value);
+  const name = typeof confirm === 'string' ? confirm : load.value ? confirm(load.value) : '';
   const dangerous = danger || Boolean(name);
   const may = answered && !busy && !readOnly && typed === name;
 
@@ -53,7 +56,7 @@ export function PlanDialog({
     setBusy(true);
     setFailure(null);
     try {
-      const result = await run(false, planned.value);
+      const result = await run(false, load.value);
       toast(typeof done === 'function' ? done(result) : done);
       onDone?.(result);
       if (open.current) onClose();
@@ -67,14 +70,14 @@ export function PlanDialog({
   const footer = html`
     ${readOnly && html`<span class="push quiet">${readOnly}</span>`}
     ${busy && html`<${Waiting} what="Applying the change. It continues if you close this dialog." />`}
-    ${!busy && ready && planned.loading && planned.value && html`<${Waiting} what="Loading the plan" />`}
+    ${!busy && ready && load.loading && load.value && html`<${Waiting} what="Loading the plan" />`}
     <button type="button" onClick=${onClose}>${busy ? 'Close' : 'Cancel'}</button>
     <button type="submit" class="primary ${dangerous ? 'danger' : ''}" disabled=${!may}>${busy ? 'Applying …' : action}</button>`;
   return html`<${Dialog} wide=${wide} title=${title} onClose=${onClose} onSubmit=${carryOut} footer=${footer}>
     ${children}
-    ${ready && planned.error && html`<${Problem} error=${planned.error} />`}
-    ${ready && planned.loading && !planned.value && html`<${Loading} what="Loading the plan" />`}
-    ${ready && !planned.error && planned.value && html`<div class="plan ${dangerous ? 'danger' : ''}" aria-live="polite">${plan(planned.value)}</div>`}
+    ${ready && load.error && html`<${Problem} error=${load.error} />`}
+    ${ready && load.loading && !load.value && html`<${Loading} what="Loading the plan" />`}
+    ${ready && !load.error && load.value && html`<div class="plan ${dangerous ? 'danger' : ''}" aria-live="polite">${plan(load.value)}</div>`}
     ${name && html`<${Field} label=${html`To confirm, type <code>${name}</code>`} value=${typed} onInput=${setTyped} autofocus=${typeof confirm === 'string'} name="confirm" />`}
     ${failure && html`<${Problem} error=${failure} />`}
   <//>`;

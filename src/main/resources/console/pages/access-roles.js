@@ -9,7 +9,7 @@ import { Field } from '../components/Field.js';
 import { Icon } from '../components/Icon.js';
 import { LongList } from '../components/LongList.js';
 import { Menu } from '../components/Menu.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { SuggestField } from '../components/SuggestField.js';
 import { ChangeButton } from '../components/parts.js';
@@ -86,7 +86,7 @@ function MembersDialog({ role, onDone, onClose }) {
 }
 
 function DeleteRoleDialog({ role, onDone, onClose }) {
-  return html`<${PlanDialog} title="Delete role ${role.name}" action="Delete role" danger run=${(dryRun) => remove(path`/admin/roles/${role.name}`, { dry_run: dryRun })}
+  return html`<${PlanDialog} title="Delete role ${role.name}" action="Delete role" danger run=${(dryRun, shown) => remove(path`/admin/roles/${role.name}`, planned(dryRun, shown))}
       done="Role ${role.name} deleted." onDone=${onDone} onClose=${onClose} confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')}
       plan=${(plan) => html`<p>${plan.members.length ? html`${listed(plan.members.map(whoName))} will lose this role.` : 'The role has no members.'}</p>
         ${plan.acls.length > 0 && html`<h3>${plural(plan.acls.length, 'ACL')} will be deleted</h3><${RuleList} rules=${plan.acls} />`}<${Effects} effects=${plan.effects} />`} />`;

@@ -5,7 +5,7 @@ import { post, remove } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { KIND_OPTIONS, OPERATIONS, named, whoField } from '../lib/rules.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { SuggestField } from '../components/SuggestField.js';
 import { Additions, Effects, RuleList, isGrave } from './access-effects.js';
 
@@ -37,7 +37,7 @@ export function AddRuleDialog({ who = '', onDone, onClose }) {
 
 /** Shows the ACLs that match a filter, then deletes them. */
 export function RemoveRulesDialog({ title, filter, onDone, onClose }) {
-  return html`<${PlanDialog} title=${title} action="Delete" danger run=${(dryRun) => remove('/admin/acls', { ...filter, dry_run: dryRun })}
+  return html`<${PlanDialog} title=${title} action="Delete" danger run=${(dryRun, shown) => remove('/admin/acls', { ...filter, ...planned(dryRun, shown) })}
       worth=${(plan) => plan.removed.length > 0} confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')}
       done=${(result) => `${plural(result.removed.length, 'ACL')} deleted.`} onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`${plan.removed.length > 0

@@ -8,7 +8,7 @@ import { listed } from '../lib/rules.js';
 import { Dialog } from '../components/Dialog.js';
 import { Field } from '../components/Field.js';
 import { Icon } from '../components/Icon.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { copy } from '../components/clipboard.js';
 import { CopyButton } from '../components/parts.js';
 import { RuleList } from './access-effects.js';
@@ -62,7 +62,7 @@ export function PasswordNews({ user, password, protocol, onRights, onClose }) {
 export function DeleteUserDialog({ user, onDone, onClose }) {
   const [rules, setRules] = useState(true);
   return html`<${PlanDialog} title="Delete user ${user}" action="Delete user" danger inputs=${[rules]}
-      run=${(dryRun) => remove(path`/admin/users/${user}`, { dry_run: dryRun, acls: rules })}
+      run=${(dryRun, shown) => remove(path`/admin/users/${user}`, { ...planned(dryRun, shown), acls: rules })}
       confirm=${(plan) => (plan.is_caller || plan.no_admin_remains ? user : '')} done="User ${user} deleted." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<p>Clients authenticated as <strong>${user}</strong> will be disconnected immediately. The user's API tokens and delegation tokens will be revoked.</p>
         ${plan.is_caller && html`<p class="loss"><${Icon} name="warning" /><span>This is your own user. You will be signed out.</span></p>`}

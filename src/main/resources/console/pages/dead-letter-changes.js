@@ -1,16 +1,19 @@
 // Dialogs that redrive and discard DLQ records. Each shows a plan first.
-import { useRef, useState } from '../vendor/preact-hooks.js';
+import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { path, post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 
 const PLACES = [['auto', 'Automatic (by group type)'], ['source', 'Source topics'], ['topic', 'Another topic']];
 
 /** The number of DLQ records in a plan or a result. */
 const total = (result) => result.records;
 const hasRecords = (plan) => total(plan) > 0;
+
+/** Keeps a redrive from records that fail after its plan, and from copies that the plan does not show. */
+const limits = (plan) => ({ end_offsets: plan.end_offsets, in_place_only: plan.counted_all && plan.copies.length === 0 });
 
 export function RedriveDialog({ topic, choice, onDone, onClose }) {
   const [form, setForm] = useState({ to: 'auto', topic: '', rate: '' });
@@ -19,7 +22,7 @@ export function RedriveDialog({ topic, choice, onDone, onClose }) {
   const selected = Boolean(choice.records);
   const body = { ...choice, to: form.to, ...(form.to === 'topic' && { topic: form.topic.trim() }), ...(form.rate && !selected && { rate: Number(form.rate) }), ...(again && { again }) };
   return html`<${PlanDialog} title="Redrive records from ${topic}" action="Redrive" inputs=${[body]} ready=${form.to !== 'topic' || Boolean(form.topic.trim())} worth=${hasRecords}
-      run=${(dryRun) => post(path`/admin/dead-letters/${topic}/redrive`, body, { dry_run: dryRun })} onDone=${onDone} onClose=${onClose}
+      run=${(dryRun, shown) => post(path`/admin/dead-letters/${topic}/redrive`, { ...body, ...(shown && limits(shown)) }, planned(dryRun, shown))} onDone=${onDone} onClose=${onClose}
       done=${({ redriven, failures }) => (failures ? `${plural(redriven, 'record')} redriven${failures.length ? `, ${plural(failures.length, 'record')} failed: ${failures[0]}` : '.'}` : 'Redrive started. It continues if you close this page.')}
       plan=${(plan) => html`<${RedrivePlan} plan=${plan} />`}>
     <div class="fields">
@@ -41,25 +44,18 @@ function RedrivePlan({ plan }) {
 }
 
 /** Each request is limited to the records that the broker can process in a few seconds, so it is repeated until it is complete. */
-async function discard(topic, choice, dryRun, max) {
+async function discard(topic, choice, dryRun, shown) {
   let discarded = 0;
   for (;;) {
-    const answer = await post(path`/admin/dead-letters/${topic}/discard`, { ...choice, ...(max && { max: max - discarded }) }, { dry_run: dryRun });
+    const answer = await post(path`/admin/dead-letters/${topic}/discard`, { ...choice, end_offsets: shown?.end_offsets }, planned(dryRun, shown));
     discarded += total(answer);
     if (dryRun || answer.complete) return { ...answer, discarded };
   }
 }
 
-/** It discards no more records than its plan has counted, although others may have failed since. */
 export function DiscardDialog({ topic, choice, onDone, onClose }) {
-  const planned = useRef(0);
-  const run = async (dryRun) => {
-    const result = await discard(topic, choice, dryRun, dryRun ? 0 : planned.current);
-    if (dryRun) planned.current = result.complete ? result.discarded : 0;
-    return result;
-  };
   return html`<${PlanDialog} title="Discard records in ${topic}" action="Discard" confirm=${topic} worth=${({ discarded }) => discarded > 0} onDone=${onDone} onClose=${onClose}
-    run=${run}
+    run=${(dryRun, shown) => discard(topic, choice, dryRun, shown)}
     done=${({ discarded }) => `${plural(discarded, 'record')} discarded.`}
     plan=${({ discarded, complete }) => html`<p><strong>${complete ? '' : 'More than '}${plural(discarded, 'record')}</strong> will be marked as resolved without being redriven. Discarded records remain readable until retention deletes them.</p>`} />`;
 }

@@ -7,7 +7,7 @@ import { count, plural } from '../lib/format.js';
 import { fromField, zoneName } from '../lib/zone.js';
 import { recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 
 const PLACES = [
@@ -44,7 +44,7 @@ export function ResetGroupDialog({ name, partitions, onDone, onClose }) {
     if (set === setTo) setText(FIRST[value] ?? '');
     if (set === setTopic) setPartition('');
   };
-  const run = (dryRun, shown) => post(path`/admin/groups/${name}/reset`, dryRun ? body : { topic, to: 'plan', offsets: shown.offsets.map((each) => ({ partition: each.partition, offset: each.offset })) }, { dry_run: dryRun });
+  const run = (dryRun, shown) => post(path`/admin/groups/${name}/reset`, dryRun ? body : { topic, to: 'plan', offsets: shown.offsets.map((each) => ({ partition: each.partition, offset: each.offset })) }, planned(dryRun, shown));
   return html`<${PlanDialog} title="Reset offsets of ${name}" action="Reset offsets" danger confirm=${(plan) => (moved(plan).length ? name : '')} worth=${(plan) => moved(plan).length} ready=${Boolean(body)} inputs=${[body]}
       run=${run}
       done=${({ offsets }) => `Reset ${plural(offsets.length, 'offset')} of ${name} in ${topic}.`} onDone=${onDone} onClose=${onClose}
@@ -94,7 +94,7 @@ function change({ before, offset, skipped_records: skipped, repeated_records: re
 export function DeleteGroupDialog({ name, shares, partitions, onDone, onClose }) {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return html`<${PlanDialog} title="Delete group ${name}" action="Delete group" confirm=${name}
-      run=${(dryRun) => remove(path`/admin/groups/${name}`, { dry_run: dryRun })}
+      run=${(dryRun, shown) => remove(path`/admin/groups/${name}`, planned(dryRun, shown))}
       done="Group ${name} deleted." onDone=${onDone} onClose=${onClose}
       plan=${() => shares ? html`<p>The record of which jobs are done or failed will be permanently deleted with the group. Its configs and topics remain.
         With share.auto.offset.reset=earliest, as in a queue, <strong>the next worker gets all jobs in the topic again</strong>. To delete a queue with its jobs, use the Queues page.</p>` : html`<p>The group and ${partitions.length ? html`its <strong>${plural(partitions.length, 'committed offset')}</strong> in ${topics.join(', ')}` : 'all of its metadata'} will be permanently deleted. Consumers that later join with this group ID start according to their auto.offset.reset.</p>`} />`;

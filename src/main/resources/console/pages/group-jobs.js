@@ -5,8 +5,9 @@ import { get, path, post } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { count, duration, exactTime, orUnknown, perSecond, plural, time } from '../lib/format.js';
 import { Chart } from '../components/Chart.js';
+import { Warnings } from '../components/Consequences.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
-import { toast } from '../components/Toasts.js';
 import { Badge, ChangeButton, Figure, Panel } from '../components/parts.js';
 import { Problem } from '../components/states.js';
 import { Link } from '../lib/router.js';
@@ -90,23 +91,14 @@ function Charts({ topic, points, samples, rates }) {
 function FailedJobs({ name, topic, onChange }) {
   const queue = queuePath(topic, name);
   const load = useLoad((signal) => get(`${queue}/failed`, { limit: SHOWN_FAILURES, encoding: 'text' }, signal), [queue], { everyMs: 5_000 });
-  const redrive = async ({ id }) => {
-    try {
-      const { redriven, failures } = await post(`${queue}/redrive`, { ids: [id] });
-      toast(failures[0] ?? `${plural(redriven, 'job')} redriven.`, { bad: failures.length > 0 });
-      load.reload();
-      onChange();
-    } catch (error) {
-      toast(error.message, { bad: true });
-    }
-  };
+  const [redriving, setRedriving] = useState(null);
   const columns = [
     { key: 'job', title: 'Job', cell: ({ value, value_base64: binary, partition, offset }) => html`<div class="letter">
         <code class="payload-text">${value?.slice(0, PREVIEW_CHARS) ?? html`<span class="quiet">${binary ? 'binary' : 'no value'}</span>`}</code><small>${topic}-${partition}, offset ${offset}</small></div>` },
     { key: 'error', title: 'Error', cell: ({ reason, error, delivery_count: deliveries }) => html`<div class="letter">
         <span><${Badge} tone="warn">${reason}<//> ${error}</span><small>after ${plural(deliveries, 'delivery', 'deliveries')}</small></div>` },
     { key: 'when', title: 'Failed at', spare: true, width: '110px', cell: ({ failed_at: ms }) => html`<span class="nowrap" title=${exactTime(ms)}>${time(ms)}</span>` },
-    { key: 'redrive', title: 'Redrive', hidden: true, width: '110px', cell: (job) => html`<${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => redrive(job)}>Redrive<//>` },
+    { key: 'redrive', title: 'Redrive', hidden: true, width: '110px', cell: (job) => html`<${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setRedriving(job)}>Redrive<//>` },
   ];
   const page = load.value;
   return html`<${Panel} title=${page?.next ? 'Oldest failed jobs' : 'Failed jobs'} actions=${html`<${Link} href="/console/dead-letters">Dead-letter queues<//>`}>
@@ -115,5 +107,20 @@ function FailedJobs({ name, topic, onChange }) {
       ? html`<${Table} bare airy label="Failed jobs" columns=${columns} rows=${page.records} rowKey=${({ id }) => id} />`
       : !page.warnings?.length && html`<p class="inside quiet">${page.next ? 'The DLQ is too large to search here.' : 'The DLQ has no unresolved job of this queue.'}</p>`)}
     ${page?.warnings?.map((warning) => html`<p class="inside quiet" key=${warning}>${warning}</p>`)}
+    ${redriving && html`<${RedriveJobDialog} name=${name} topic=${topic} job=${redriving} onDone=${() => { load.reload(); onChange(); }} onClose=${() => setRedriving(null)} />`}
   <//>`;
+}
+
+/** A job that retention has deleted returns as a copy, which every group receives. That happens only if the plan has shown it. */
+function RedriveJobDialog({ name, topic, job, onDone, onClose }) {
+  const run = async (dryRun, shown) => {
+    const result = await post(`${queuePath(topic, name)}/redrive`, { ids: [job.id], in_place_only: shown?.plan.copies.length === 0 }, planned(dryRun, shown?.plan));
+    if (result.redriven === 0) throw new Error(result.failures[0] ?? 'The job was not found in time. Try again.');
+    return result;
+  };
+  const copied = (readers) => `Retention has deleted the job, so a copy will be appended to ${topic}. Every group that reads the topic gets the copy${readers.length ? `, including ${readers.join(', ')}` : ''}.`;
+  return html`<${PlanDialog} title="Redrive the job at offset ${job.offset} of ${topic}-${job.partition}" action="Redrive" run=${run} done="1 job redriven." onDone=${onDone} onClose=${onClose}
+    plan=${({ plan }) => (plan.copies.length
+      ? html`<${Warnings} warnings=${[copied(plan.read_by)]} />`
+      : html`<p>The job will be redelivered in place to queue ${name}. Nothing is copied, and other groups are not affected.</p>`)} />`;
 }

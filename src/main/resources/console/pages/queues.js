@@ -7,7 +7,7 @@ import { count, duration, listed, orUnknown } from '../lib/format.js';
 import { Warnings } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { Page } from '../components/Page.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { VirtualTable } from '../components/Table.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
@@ -50,7 +50,7 @@ export default function QueuesPage() {
     <${List} pages=${pages} search=${search} onDelete=${setDeleting} />
     ${creating && html`<${CreateQueueDialog} onClose=${() => setCreating(false)} onDone=${pages.reload} />`}
     ${deleting && html`<${PlanDialog} title="Delete queue ${deleting}" action="Delete queue" confirm=${deleting} done="Deleted queue ${deleting}."
-      run=${(dryRun) => remove(queuePath(deleting), { dry_run: dryRun })} plan=${showPlan} onClose=${() => setDeleting('')} onDone=${pages.reload} />`}
+      run=${(dryRun, shown) => remove(queuePath(deleting), planned(dryRun, shown))} plan=${showPlan} onClose=${() => setDeleting('')} onDone=${pages.reload} />`}
   <//>`;
 }
 

@@ -1,7 +1,7 @@
 // Dialogs that change schema registry subjects.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
-import { path, post, put, remove } from '../lib/api.js';
+import { get, path, post, put, remove } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
@@ -56,7 +56,15 @@ export function CompatibilityDialog({ subject, level: was, onDone, onClose }) {
 
 /** Soft-deletes a subject, or permanently deletes one that is already soft-deleted. */
 export function DeleteSubjectDialog({ subject, hidden, onDone, onClose }) {
-  const run = (dryRun) => remove(path`/subjects/${subject}`, { permanent: hidden, dry_run: dryRun });
+  const send = (dryRun) => remove(path`/subjects/${subject}`, { permanent: hidden, dry_run: dryRun });
+  // The registry API deletes a subject by name, and a subject that is created again repeats its version numbers.
+  const schemaIds = (versions) => Promise.all(versions.map(async (version) => (await get(path`/subjects/${subject}/versions/${version}`, { deleted: true })).id));
+  const run = async (dryRun, shown) => {
+    const ids = await schemaIds(await send(true));
+    if (dryRun) return ids;
+    if (String(ids) !== String(shown)) throw new Error(`Nothing was deleted, because subject ${subject} changed after the plan was shown. Review the current plan.`);
+    return send(false);
+  };
   return html`<${PlanDialog} title="Delete ${subject}" action=${hidden ? 'Delete permanently' : 'Delete'} confirm=${hidden ? subject : ''} danger run=${run}
       plan=${(versions) => html`<p>${plural(versions.length, 'version')} will ${hidden
         ? 'be permanently deleted. Records that use a deleted version can no longer be deserialized.'

@@ -8,7 +8,7 @@ import { SESSION } from '../lib/session.js';
 import { ago, bytes, count, exactTime, plural, time } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { toast } from '../components/Toasts.js';
 import { ChangeButton, Choice, CopyButton, PageHead, Panel } from '../components/parts.js';
@@ -62,7 +62,7 @@ export default function TablePage({ params: { table: name } }) {
       : html`${table.note && remark(table.note)}<${Table} bare label="Columns" columns=${COLUMNS} rows=${table.columns} rowKey=${({ id }) => id} />`}<//>
     ${table.snapshots.length > 0 && html`<${Panel} title="Snapshots"><${Table} bare label="Snapshots" columns=${SNAPSHOTS} rows=${table.snapshots} rowKey=${({ id }) => id} /><//>`}
     ${drops && html`<${PlanDialog} title="Drop table ${name}" action="Drop" confirm=${name} onClose=${() => setDrops(false)} onDone=${() => navigate('/console/tables')} done="Dropped the table."
-      run=${(dryRun) => remove(path`/admin/tables/${name}`, { dry_run: dryRun })}
+      run=${(dryRun, shown) => remove(path`/admin/tables/${name}`, planned(dryRun, shown))}
       plan=${({ rows, recreated: again }) => html`<p><strong>${plural(rows, 'row')}</strong> will be deleted. The topic is not modified${again ? ', and a new table is built from its current records' : ''}.</p>`} />`}
   <//>`;
 }

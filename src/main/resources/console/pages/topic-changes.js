@@ -5,7 +5,7 @@ import { patch, path, post, remove } from '../lib/api.js';
 import { bytes, count, duration, plural } from '../lib/format.js';
 import { Dependents, Use, Warnings, recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Placement } from './placement.js';
 
@@ -13,7 +13,7 @@ export function AddPartitionsDialog({ topic, now, onDone, onClose }) {
   const [total, setTotal] = useState(String(now + 1));
   const number = Number(total);
   return html`<${PlanDialog} title="Add partitions to ${topic}" action="Add partitions" inputs=${[total]} ready=${Number.isInteger(number) && number > now}
-      run=${(dryRun) => post(path`/admin/topics/${topic}/partitions`, { count: number }, { dry_run: dryRun })}
+      run=${(dryRun, shown) => post(path`/admin/topics/${topic}/partitions`, { count: number }, planned(dryRun, shown))}
       done="${topic} now has ${plural(number, 'partition')}." onDone=${onDone} onClose=${onClose}
       confirm=${(plan) => (plan.warnings ? topic : '')}
       plan=${(plan) => html`<${Warnings} warnings=${plan.warnings} /><h3>${plural(plan.added.length, 'new partition')}</h3><${Placement} partitions=${plan.added} />`}>
@@ -30,7 +30,7 @@ export function DescribeTopicDialog({ topic: { name, description, owner }, onDon
   const now = { description, owner };
   const configs = Object.fromEntries(Object.entries(form).map(([key, text]) => [key, text.trim()]).filter(([key, text]) => text !== now[key]).map(([key, text]) => [key, text || null]));
   return html`<${PlanDialog} title="Edit details of ${name}" action="Save" inputs=${configs} ready=${Object.keys(configs).length > 0}
-      run=${(dryRun) => patch(path`/admin/topics/${name}/configs`, { configs }, { dry_run: dryRun })} done="Updated the details of ${name}." onDone=${onDone} onClose=${onClose}
+      run=${(dryRun, shown) => patch(path`/admin/topics/${name}/configs`, { configs }, planned(dryRun, shown))} done="Updated the details of ${name}." onDone=${onDone} onClose=${onClose}
       plan=${() => html`<p>All users who can view the topic can read and search these details.</p>`}>
     <${Field} label="Description" name="description" value=${form.description} onInput=${set('description')} autofocus placeholder="Shop orders, one record per change" />
     <${Field} label="Owner" name="owner" value=${form.owner} onInput=${set('owner')} placeholder="Team Checkout, #checkout" hint="The contact for this topic." />
@@ -42,7 +42,7 @@ export const PROTECTION = 'deletion.protection.enable';
 /** Enables or disables the topic's deletion protection. */
 export function ProtectionDialog({ topic, enable, onDone, onClose }) {
   return html`<${PlanDialog} title="Deletion protection of ${topic}" action=${enable ? 'Enable protection' : 'Disable protection'} danger=${!enable}
-      run=${(dryRun) => patch(path`/admin/topics/${topic}/configs`, { configs: { [PROTECTION]: String(enable) } }, { dry_run: dryRun })}
+      run=${(dryRun, shown) => patch(path`/admin/topics/${topic}/configs`, { configs: { [PROTECTION]: String(enable) } }, planned(dryRun, shown))}
       done="${enable ? 'Enabled' : 'Disabled'} the deletion protection of ${topic}." onDone=${onDone} onClose=${onClose}
       plan=${() => html`<p>Requests to delete the topic, to empty it or to reduce its retention will be ${enable ? 'rejected' : 'accepted again'} on every API.</p>`} />`;
 }
@@ -60,13 +60,13 @@ export function notEmptied({ dry_run: dryRun, partitions, missing_partitions: mi
   return [
     open.length > 0 && `${plural(open.length, 'partition')} ${dryRun ? 'cannot be emptied' : 'did not confirm the deletion'}: ${open[0].message.replace(/\.?$/, '.')}`,
     missing > 0 && (dryRun
-      ? `${plural(missing, 'partition')} cannot be reached. The records there are not counted, and are deleted only if their broker returns before you confirm.`
+      ? `${plural(missing, 'partition')} cannot be reached. The records there are not counted, and are kept.`
       : `${plural(missing, 'partition')} could not be reached and may still contain records.`)].filter(Boolean);
 }
 
 export function EmptyTopicDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Empty ${topic}" action="Delete all records" confirm=${topic}
-      run=${(dryRun) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun })}
+      run=${(dryRun, shown) => post(path`/admin/topics/${topic}/empty`, shown && { end_offsets: shown.end_offsets }, planned(dryRun, shown))}
       done=${(result) => [`Deleted ${recordCount(result.records, result.records_estimated)} from ${topic}.`, ...notEmptied(result)].join(' ')} worth=${(plan) => plan.partitions.some(({ message }) => !message)}
       onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<p>This permanently deletes <strong>${recordCount(plan.records, plan.records_estimated)}</strong> in ${plural(plan.partitions.filter(({ message }) => !message).length, 'partition')}.
@@ -87,7 +87,7 @@ export const PurgeChoice = ({ purge, onChange }) => html`<label class="check"><i
 export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
   const [purge, setPurge] = useState(false);
   return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic} inputs=${[purge]}
-      run=${(dryRun, shown) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge, id: shown?.topic_id })}
+      run=${(dryRun, shown) => remove(path`/admin/topics/${topic}`, { ...planned(dryRun, shown), purge })}
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : recordCount(plan.use.records, plan.use.records_estimated)}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be ${plan.restorable ? '' : 'permanently '}deleted
         from all brokers. ${plan.restorable ? restorableText(plan.restorable) : 'Committed offsets for the topic will no longer be valid.'}</p>

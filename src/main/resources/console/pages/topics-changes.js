@@ -6,7 +6,7 @@ import { useLoad } from '../lib/load.js';
 import { bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Dependents, Losses, Warnings, recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { PurgeChoice, notEmptied, restorableText } from './topic-changes.js';
 
@@ -28,7 +28,7 @@ const accepted = (answers) => answers.filter(({ refused }) => !refused).map(({ t
 const done = (answers) => accepted(answers).length;
 
 /** Returns the `run` of a dialog. The change leaves out the topics that the shown plan has refused. */
-const runEach = (topics, ask) => (dryRun, shown) => each(dryRun ? topics : accepted(shown), (topic) => ask(topic, dryRun));
+const runEach = (topics, ask) => (dryRun, shown) => each(dryRun ? topics : accepted(shown), (topic) => ask(topic, dryRun, shown?.find((answer) => answer.topic === topic).plan));
 
 const refusals = (answers) => answers.filter(({ refused }) => refused).map(({ topic, refused }) => `${topic}: ${refused.message}`);
 
@@ -58,19 +58,27 @@ function Gone({ answers, children }) {
     <${Table} label="Topics" columns=${COLUMNS} rows=${answers} rowKey=${({ topic }) => topic} />`;
 }
 
+/** A view of a deleted topic gets no request of its own. It is deleted with its topic, and only then can it be restored with it. */
+function withoutViews(answers) {
+  const views = new Set(plans(answers).flatMap((plan) => plan.views ?? []));
+  return answers.filter(({ topic }) => !views.has(topic));
+}
+
 export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   const [purge, setPurge] = useState(false);
+  const run = runEach(topics, (topic, dryRun, shown) => remove(path`/admin/topics/${topic}`, { ...planned(dryRun, shown), purge }));
+  const deleted = (answers) => done(answers) + plans(answers).flatMap((plan) => plan.views ?? []).filter((view) => topics.includes(view)).length;
   return html`<${PlanDialog} wide inputs=${[purge]} title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
-    run=${runEach(topics, (topic, dryRun) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge }))}
-    done=${(answers) => report(`Deleted ${plural(done(answers), 'topic')}.`, refusals(answers))} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
+    run=${(dryRun, shown) => run(dryRun, shown).then(withoutViews)}
+    done=${(answers) => report(`Deleted ${plural(deleted(answers), 'topic')}.`, refusals(answers))} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
       <${Warnings} warnings=${warnings(answers)} /><${Dependents} deleted plans=${plans(answers)} />`}>
     <${PurgeChoice} purge=${purge} onChange=${setPurge} />
   <//>`;
 }
 
 /** Empties a topic. The broker refuses by partition, and the topic counts as refused if no partition is left. */
-async function empty(topic, dryRun) {
-  const plan = await post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun });
+async function empty(topic, dryRun, shown) {
+  const plan = await post(path`/admin/topics/${topic}/empty`, shown && { end_offsets: shown.end_offsets }, planned(dryRun, shown));
   if (plan.partitions.every(({ message }) => message)) throw new Error(plan.partitions[0]?.message ?? 'No partition can be reached.');
   return plan;
 }
@@ -95,7 +103,7 @@ export function ConfigureTopicsDialog({ topics, onDone, onClose }) {
   const change = { [name]: value.trim() === '' ? null : value.trim() };
   const lost = (answers) => answers.flatMap(({ plan }) => plan?.losses ?? []);
   return html`<${PlanDialog} title=${topics.length === 1 ? `Edit config of ${topics[0]}` : `Edit config of ${plural(topics.length, 'topic')}`} action="Save" inputs=${[change]} onDone=${onDone} onClose=${onClose}
-      run=${runEach(topics, (topic, dryRun) => patch(path`/admin/topics/${topic}/configs`, { configs: change }, { dry_run: dryRun }))}
+      run=${runEach(topics, (topic, dryRun, shown) => patch(path`/admin/topics/${topic}/configs`, { configs: change }, planned(dryRun, shown)))}
       confirm=${(answers) => (lost(answers).length ? plural(topics.length, 'topic') : '')}
       done=${(answers) => report(`Updated ${name} for ${plural(done(answers), 'topic')}.`, refusals(answers))}
       plan=${(answers) => html`<p><code>${name}</code> of ${plural(done(answers), 'topic')} will be set to ${value.trim() === '' ? 'the broker default' : html`<code>${value.trim()}</code>`}.</p>

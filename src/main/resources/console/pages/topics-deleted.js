@@ -7,7 +7,7 @@ import { count, exactTime, plural } from '../lib/format.js';
 import { recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { Page } from '../components/Page.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
 import { Empty, Loaded } from '../components/states.js';
@@ -70,6 +70,6 @@ function RestoreDialog({ topic, onDone, onClose }) {
 
 function PurgeDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Purge ${topic.name}" action="Purge topic" confirm=${topic.name} done="Purged topic ${topic.name}." onDone=${onDone} onClose=${onClose}
-    run=${(dryRun) => remove(path`/admin/deleted-topics/${topic.name}`, { id: topic.id, dry_run: dryRun })}
+    run=${(dryRun, shown) => remove(path`/admin/deleted-topics/${topic.name}`, { id: topic.id, ...planned(dryRun, shown) })}
     plan=${({ topics: [plan] }) => html`<p>This erases ${recordCount(plan.records, plan.records_estimated)} from all brokers. The topic can no longer be restored.</p>`} />`;
 }

@@ -6,7 +6,7 @@ import { useQuery } from '../lib/router.js';
 import { count, duration, exactTime, listed } from '../lib/format.js';
 import { Dialog } from '../components/Dialog.js';
 import { Page } from '../components/Page.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
 import { Badge, ChangeButton, Choice, PageHead } from '../components/parts.js';
@@ -96,7 +96,7 @@ function TransactionDialog({ id, onClose }) {
 
 function AbortDialog({ id, onDone, onClose }) {
   return html`<${PlanDialog} title="Abort the transaction of ${id}" action="Abort" danger
-      run=${(dryRun) => post(path`/admin/transactions/${id}/abort`, undefined, { dry_run: dryRun })}
+      run=${(dryRun, shown) => post(path`/admin/transactions/${id}/abort`, undefined, planned(dryRun, shown))}
       done="The transaction of ${id} was aborted." onDone=${onDone} onClose=${onClose}
       plan=${({ effect, transaction }) => html`<p>${effect} The transaction has been open for ${duration(transaction.age_ms)}. After the abort, read_committed consumers can advance past it.</p>
         <${Table} label="Partitions" columns=${PARTITION_COLUMNS} rows=${transaction.partitions} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`} />`;

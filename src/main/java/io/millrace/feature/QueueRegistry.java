@@ -28,8 +28,8 @@ public interface QueueRegistry {
         }
     }
 
-    /** What a deletion does, as sentences, and the topics that it deletes. Immutable. */
-    record Deletion(List<String> changes, List<String> topics) {}
+    /** What a deletion does, as sentences, the topics that it deletes, and what identifies these and the queue. Immutable. */
+    record Deletion(List<String> changes, List<String> topics, String planId) {}
 
     /** Returns the configs of a topic that is created for a queue. */
     Map<String, String> topicConfigs(String name);

@@ -31,6 +31,15 @@ public final class RequestBodies {
         throw new RequestRejectedException(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
     }
 
+    /** Returns whether a request leaves out an {@link OptionalBody}. */
+    public static boolean omits(Buffer body, Class<?> type) {
+        if (!type.isAnnotationPresent(OptionalBody.class)) {
+            return false;
+        }
+        JsonObject object = body.toString().stripLeading().startsWith("{") ? parse(body) : new JsonObject();
+        return RequestValidator.unknownFields(object, type).containsAll(object.fieldNames());
+    }
+
     /** Binds a body. The record's constructor may reject it by throwing {@link RequestRejectedException}. */
     public static <T> T bind(Buffer body, Class<T> type, boolean ignoreUnknown) {
         JsonObject object = parse(body);

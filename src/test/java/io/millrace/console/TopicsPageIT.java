@@ -237,6 +237,52 @@ class TopicsPageIT {
     }
 
     @Test
+    @RequiresFeature("views")
+    void aBulkDeletionKeepsASelectedViewRestorableAndSparesANewTopic() {
+        http.createTopic("bulk-source", 1);
+        http.createTopic("bulk-again", 1);
+        http.post("/admin/topics", "{\"topic_name\":\"bulk-a-view\",\"configs\":{\"view.of\":\"bulk-source\"}}");
+        browser.open("/console/topics?search=bulk-");
+        for (String topic : List.of("bulk-a-view", "bulk-again", "bulk-source")) {
+            browser.click("input[aria-label='Select " + topic + "']");
+        }
+        browser.press("Delete");
+        browser.await("dialog .plan", "is restored with the topic");
+        http.delete("/admin/topics/bulk-again");
+        http.createTopic("bulk-again", 1);
+
+        browser.type("dialog [name=confirm]", "3 topics");
+        browser.press("Delete topics");
+
+        browser.await(".toast", "Deleted 2 topics");
+        assertThat(http.get("/admin/topics/bulk-again").status()).isEqualTo(200);
+        assertThat(http.post("/admin/deleted-topics/bulk-source/restore?dry_run=true", "{}")
+                        .json()
+                        .getJsonArray("views"))
+                .containsExactly("bulk-a-view");
+    }
+
+    @Test
+    void emptyingKeepsTheRecordsThatArriveAfterThePlan() {
+        http.createTopic("growing", 1);
+        http.produceNumbers("growing", 0, 5);
+        browser.open("/console/topics?search=growing");
+        browser.click("input[aria-label='Select growing']");
+        browser.press("Empty");
+        browser.await("dialog .plan", "5 records");
+        http.produceNumbers("growing", 0, 2);
+
+        browser.type("dialog [name=confirm]", "1 topic");
+        browser.press("Delete all records");
+
+        browser.await(".toast", "Deleted the records of 1 topic");
+        assertThat(http.post("/admin/topics/growing/empty?dry_run=true", "")
+                        .json()
+                        .getInteger("records"))
+                .isEqualTo(2);
+    }
+
+    @Test
     void isUsedWithTheKeyboardAlone() {
         http.createTopic("by-keyboard", 1);
         browser.open("/");

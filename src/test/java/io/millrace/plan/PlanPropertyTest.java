@@ -5,18 +5,23 @@ import static io.millrace.plan.RandomTopics.PARTITIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -30,7 +35,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the plans that count records with what Kafka's consumer reads before and after the action, on three brokers. */
+/**
+ * Compares the plans that count records with what Kafka's consumer reads before and after the action, on three brokers.
+ * Between a plan and its confirmation, it also adds records and creates objects again.
+ */
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
 class PlanPropertyTest {
@@ -247,6 +255,183 @@ class PlanPropertyTest {
                         .getJsonObject(0)
                         .getJsonArray("replicas")
                         .equals(replicas));
+    }
+
+    @RepeatedTest(2)
+    void trimKeepsTheRecordsAfterItsPlan() {
+        int planned = topics.committed(topic).size();
+        int[] added = {0};
+        CapturedConsole console = CapturedConsole.confirmingAfter(() -> {
+            topics.append(topic, random);
+            added[0] = topics.committed(topic).size() - planned;
+        });
+
+        int exitCode = run(console, "topic trim $topic $http --before end");
+
+        assertThat(exitCode).as(console.err()).isZero();
+        assertThat(console.err()).contains("deletes " + planned + " records");
+        assertThat(console.out()).contains("Deleted " + planned + " records");
+        assertThat(topics.committed(topic))
+                .hasSize(added[0])
+                .isNotEmpty()
+                .allMatch(one -> one.key().equals("late"));
+    }
+
+    @RepeatedTest(1)
+    void commandsSpareATopicThatIsCreatedAgain() {
+        for (String command : List.of(
+                "topic delete $topic $kafka",
+                "topic delete $topic $kafka --http 127.0.0.1:" + FreePorts.next(),
+                "topic delete $topic --purge $kafka $http",
+                "topic trim $topic --before end $http",
+                "topic alter $topic -c retention.ms=1h $kafka $http",
+                "config set --topic $topic retention.bytes=1 $kafka",
+                "partition reassign $topic --replicas 1 $kafka")) {
+            assertRefusedAfter(this::createAgain, command, this::state);
+        }
+    }
+
+    @RepeatedTest(1)
+    void routesSpareATopicThatIsCreatedAgain() {
+        String path = "/admin/topics/" + topic;
+        Plans plans = new Plans(http);
+        Map<String, String> bodies = Map.of(
+                "DELETE " + path, "",
+                "POST " + path + "/empty", "",
+                "POST " + path + "/partitions", "{'count':5}",
+                "PATCH " + path + "/configs", "{'configs':{'retention.ms':'1'}}",
+                "POST /admin/groups/" + topic + "/reset", "{'topic':'" + topic + "','to':'latest'}");
+        Map<String, String> planIds = new HashMap<>();
+        bodies.forEach((request, body) ->
+                planIds.put(request, new JsonObject(plans.send(request + "?dry_run=true", body)).getString("plan_id")));
+        createAgain();
+        Object before = state();
+
+        bodies.forEach((request, body) -> assertThat(plans.answer(request + "?plan_id=" + planIds.get(request), body)
+                        .body())
+                .as(request)
+                .contains("42200", "created again"));
+
+        assertThat(state()).isEqualTo(before);
+    }
+
+    @RepeatedTest(1)
+    void purgeSparesATopicThatIsDeletedAfterItsPlan() {
+        delete();
+
+        assertRefusedAfter(
+                () -> {
+                    nodes.createTopic(topic, PARTITIONS, 3);
+                    delete();
+                },
+                "topic delete $topic --purge $kafka $http",
+                () -> ok(http.get("/admin/deleted-topics"))
+                        .getJsonArray("topics")
+                        .size());
+    }
+
+    @RepeatedTest(1)
+    @RequiresFeature("views")
+    void deletionCoversExactlyTheViewsOfItsPlan() {
+        String view = topic + "-masked";
+        assertRefusedAfter(this::createView, "topic delete $topic $kafka $http", this::state);
+        CapturedConsole console = new CapturedConsole("yes\n");
+
+        assertThat(run(console, "topic delete " + view + " $topic $kafka $http"))
+                .as(console.err())
+                .isZero();
+
+        assertThat(console.err()).contains("restored with the topic");
+        Await.untilAsserted(
+                "the view can be restored",
+                () -> assertThat(http.post("/admin/deleted-topics/" + topic + "/restore?dry_run=true", "{}")
+                                .json()
+                                .getJsonArray("views"))
+                        .containsExactly(view));
+    }
+
+    @RepeatedTest(1)
+    void deletionSparesAGroupThatIsCreatedAgain() {
+        String group = "/admin/groups/" + topic;
+        ok(http.post(
+                group + "/reset",
+                JsonObject.of("topic", topic, "to", "earliest").encode()));
+        String planId = ok(http.delete(group + "?dry_run=true")).getString("plan_id");
+
+        assertRefusedAfter(
+                () -> {
+                    ok(http.delete(group));
+                    ok(http.post(
+                            group + "/reset",
+                            JsonObject.of("topic", topic, "to", "latest").encode()));
+                },
+                "group delete $topic $kafka",
+                () -> http.get(group).status());
+
+        assertThat(http.delete(group + "?plan_id=" + planId).status()).isEqualTo(422);
+    }
+
+    @RepeatedTest(1)
+    void abortSparesTheNextTransaction() {
+        try (var producer = topics.transactionalProducer(topic)) {
+            Runnable begin = () -> {
+                producer.beginTransaction();
+                var _ = producer.send(new ProducerRecord<>(topic, "key", "{}"));
+                producer.flush();
+            };
+            begin.run();
+            String abort = "/admin/transactions/" + topic + "/abort";
+            String planId = ok(http.post(abort + "?dry_run=true", "")).getString("plan_id");
+
+            assertRefusedAfter(
+                    () -> {
+                        producer.commitTransaction();
+                        begin.run();
+                    },
+                    "transaction abort $topic $kafka",
+                    () -> http.post(abort + "?dry_run=true", "").status());
+
+            assertThat(http.post(abort + "?plan_id=" + planId, "").status()).isEqualTo(422);
+            producer.commitTransaction();
+        }
+    }
+
+    /** Asserts that a confirmed command fails, and leaves the state as an event during its prompt has left it. */
+    private void assertRefusedAfter(Runnable event, String command, Supplier<Object> state) {
+        List<Object> afterEvent = new ArrayList<>();
+        CapturedConsole console = CapturedConsole.confirmingAfter(() -> {
+            event.run();
+            afterEvent.add(state.get());
+        });
+
+        assertThat(run(console, command)).as(command + ": " + console.err()).isEqualTo(1);
+
+        assertThat(console.err()).as(command).contains("Type yes", "after the plan was");
+        assertThat(afterEvent).as(command).containsExactly(state.get());
+    }
+
+    private int run(CapturedConsole console, String command) {
+        return console.runner()
+                .run(command.replace("$topic", topic)
+                        .replace("$kafka", "-b " + nodes.bootstrap())
+                        .replace("$http", "--http " + http.uri())
+                        .split(" "));
+    }
+
+    private void createAgain() {
+        ok(http.delete("/admin/topics/" + topic + "?purge=true"));
+        nodes.createTopic(topic, PARTITIONS, 3);
+        topics.append(topic, random);
+    }
+
+    private Object state() {
+        JsonObject described = ok(http.get("/admin/topics/" + topic));
+        return List.of(
+                described.getString("id"),
+                described.getJsonObject("overrides"),
+                described.getInteger("replication_factor"),
+                described.getJsonArray("partitions").size(),
+                topics.committed(topic).size());
     }
 
     private String createView() {

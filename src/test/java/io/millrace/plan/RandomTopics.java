@@ -68,6 +68,15 @@ final class RandomTopics implements AutoCloseable {
         write(topic, random, MAX_AGE_HOURS / 2);
     }
 
+    /** Adds a few old records to every partition. */
+    void append(String topic, Random random) {
+        for (int count = PARTITIONS + random.nextInt(5); count > 0; count--) {
+            var _ = plain.send(new ProducerRecord<>(
+                    topic, count % PARTITIONS, System.currentTimeMillis() - MAX_AGE_HOURS * HOUR_MS, "late", "{}"));
+        }
+        plain.flush();
+    }
+
     /** Ages fall from the given one, but some records are late. None is within half an hour of a whole hour. */
     private void write(String topic, Random random, int oldestHours) {
         for (int step = 0; step < 5; step++) {

@@ -111,6 +111,35 @@ class RoutePlansTest {
     }
 
     @Test
+    void aPlanDoesNotCoverLaterAcls(@TempDir Path dir) throws IOException {
+        try (OAuthNode guarded = new OAuthNode(dir)) {
+            Plans root = asRoot(guarded);
+            root.send("POST /admin/users", "{'name':'ann','password':'first-password'}");
+            String acl =
+                    "{'acls':[{'resource_type':'TOPIC','resource_name':'%s','operation':'READ','principal':'%s'}]}";
+            Map.of(
+                            "DELETE /admin/roles/ops?",
+                            "Role:ops",
+                            "DELETE /admin/acls?principal=User:bob&",
+                            "User:bob",
+                            "DELETE /admin/users/ann?",
+                            "User:ann")
+                    .forEach((request, principal) -> {
+                        root.send("POST /admin/acls", acl.formatted("first", principal));
+                        String planId = new JsonObject(root.send(request + "dry_run=true", "")).getString("plan_id");
+                        root.send("POST /admin/acls", acl.formatted("second", principal));
+                        String before = root.send("GET /admin/acls", "");
+
+                        assertThat(root.answer(request + "plan_id=" + planId, "")
+                                        .status())
+                                .as(request)
+                                .isEqualTo(422);
+                        assertThat(root.send("GET /admin/acls", "")).isEqualTo(before);
+                    });
+        }
+    }
+
+    @Test
     void credentials(@TempDir Path dir) throws IOException {
         try (OAuthNode guarded = new OAuthNode(dir)) {
             Plans root = asRoot(guarded);

@@ -46,6 +46,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.config.SslConfigs;
+import org.jspecify.annotations.Nullable;
 
 /** A client for a broker's HTTP API, for operations that the Kafka protocol lacks. Immutable. */
 public final class BrokerHttpClient {
@@ -268,6 +269,11 @@ public final class BrokerHttpClient {
     /** URL-encodes a path segment. */
     public static String urlEncode(String part) {
         return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the path of a request that is limited to the objects of its dry run, if that has identified them. */
+    public static String planned(String path, @Nullable String planId) {
+        return planId == null ? path : path + (path.contains("?") ? "&" : "?") + "plan_id=" + urlEncode(planId);
     }
 
     /** Sends a GET request and returns the JSON response. */

@@ -21,8 +21,10 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -82,6 +84,26 @@ public final class Topics implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    /** Returns the IDs of those topics that exist. */
+    public Map<String, Uuid> ids(Collection<String> names) throws InterruptedException, ExecutionException {
+        Map<String, Uuid> ids = new HashMap<>();
+        describeExisting(Set.copyOf(names)).forEach((name, topic) -> ids.put(name, topic.topicId()));
+        return ids;
+    }
+
+    /** Deletes these topics, and no later ones with their names. Kafka has topic IDs since 2.8. */
+    public void delete(Collection<TopicDescription> topics) throws InterruptedException, ExecutionException {
+        List<Uuid> ids = topics.stream().map(TopicDescription::topicId).toList();
+        admin.deleteTopics(
+                        ids.contains(Uuid.ZERO_UUID)
+                                ? TopicCollection.ofTopicNames(topics.stream()
+                                        .map(TopicDescription::name)
+                                        .toList())
+                                : TopicCollection.ofTopicIds(ids))
+                .all()
+                .get();
     }
 
     /** Returns the error for a missing topic, suggesting a similar name if there is one. */

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -150,7 +151,9 @@ final class NodeDrainCommand implements Callable<Integer> {
             console.printlnAndFlush("No more replicas can be moved at this time.");
             return;
         }
-        change.confirm(console, plan);
+        List<String> moved =
+                replicas.moves().keySet().stream().map(TopicPartition::topic).toList();
+        change.confirm(console, plan, "a topic of the plan", () -> topics.ids(moved));
         topics.admin().alterPartitionReassignments(replicas.moves()).all().get();
         console.printlnAndFlush("Rebuilding the replicas of broker " + node
                 + " on other brokers. Run 'millrace cluster status' to check progress. When it has no replicas"

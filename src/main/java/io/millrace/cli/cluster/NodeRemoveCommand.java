@@ -68,14 +68,15 @@ final class NodeRemoveCommand implements Callable<Integer> {
     }
 
     /** Uses the HTTP API, because Kafka's UnregisterBroker request has no field for this. */
-    private void removeUnchecked() throws InterruptedException, IOException {
+    private void removeUnchecked() throws InterruptedException, ExecutionException, IOException {
         BrokerHttpClient broker = client.http(http);
         List<String> plan = new ArrayList<>();
         plan.add("Remove broker " + node + ". Files that no other broker has are lost.");
         new DrainProgress(broker, node).remaining().forEach(line -> plan.add("  " + line));
         String path = "/admin/brokers/" + node + "?accept_data_loss=true";
         broker.delete(path + "&dry_run=true");
-        change.confirm(console, plan);
+        change.confirm(
+                console, plan, "what broker " + node + " stores", () -> new DrainProgress(broker, node).remaining());
         broker.delete(path);
     }
 }

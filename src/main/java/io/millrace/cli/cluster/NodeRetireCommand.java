@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -42,12 +43,10 @@ final class NodeRetireCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         BrokerHttpClient http = connection.httpClient().withTimeout(TIMEOUT);
         String path = "/admin/brokers/" + node + "/retire";
-        List<String> plan = describe(http.post(path + "?dry_run=true", Map.of(), RetirementPlan.class));
-
-        change.confirm(console, plan);
+        change.confirm(console, plan(http, path), "the affected partitions", () -> plan(http, path));
         int rebuilding = http.post(path, Map.of(), RetirementPlan.class).replacedPartitions();
         console.printlnAndFlush("Retired broker " + node + ".");
         if (rebuilding > 0) {
@@ -55,6 +54,10 @@ final class NodeRetireCommand implements Callable<Integer> {
                     + " on other brokers. Run 'millrace cluster status' to check progress.");
         }
         return ExitCode.OK;
+    }
+
+    private List<String> plan(BrokerHttpClient http, String path) throws InterruptedException {
+        return describe(http.post(path + "?dry_run=true", Map.of(), RetirementPlan.class));
     }
 
     private List<String> describe(RetirementPlan plan) {

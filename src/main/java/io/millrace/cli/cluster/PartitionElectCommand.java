@@ -83,7 +83,11 @@ final class PartitionElectCommand implements Callable<Integer> {
                 plan.add("An unclean leader election for " + which
                         + " permanently loses the records that the new leader does not have.");
                 plan.addAll(UncleanElectionPlan.of(topics.admin(), offline.keySet()));
-                change.confirm(console, plan);
+                List<String> names =
+                        offline.keySet().stream().map(TopicPartition::topic).toList();
+                change.confirm(console, plan, "a topic of the plan", () -> topics.ids(names));
+                chosen = Set.copyOf(
+                        offline.keySet()); // The plan has not shown the losses of a partition that goes offline later.
             } else if (change.dryRun()) {
                 change.stopIfDryRun(preferredElectionPlan(topics, chosen));
             }

@@ -242,7 +242,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
         if (change.dryRun()) {
             requireValidReplicas(topics);
         }
-        change.confirm(console, plan);
+        change.confirm(console, plan, "topic " + name, () -> topics.ids(List.of(name)));
         if (throttle.isPresent()) {
             new ReassignmentThrottle(topics.admin(), name).set(chosen, replicas, running, throttle.get());
         }

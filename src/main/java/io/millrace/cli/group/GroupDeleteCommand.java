@@ -65,7 +65,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
                             + " of the old state.");
                 }
             }
-            change.confirm(console, plan);
+            change.confirm(console, plan, "the committed offsets", () -> committedOffsets(groups));
             for (String groupId : groupIds) {
                 try {
                     groups.delete(groupId);
@@ -79,6 +79,15 @@ final class GroupDeleteCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** A group has no ID, but one that is used or created again has other offsets. */
+    private List<Object> committedOffsets(Groups groups) throws InterruptedException, ExecutionException {
+        List<Object> offsets = new ArrayList<>();
+        for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
+            offsets.add(List.of(group.groupId(), group.type(), groups.committedOffsets(group.groupId())));
+        }
+        return offsets;
     }
 
     private static CommandFailure inUse(String groupId) {

@@ -12,6 +12,8 @@ import io.millrace.security.access.Roles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -56,7 +58,12 @@ final class RoleDeleteCommand implements Callable<Integer> {
                 throw CommandFailure.failed(
                         "Role " + name + " does not exist. Run 'millrace role list' to list roles.");
             }
-            change.confirm(console, plan(name, role));
+            change.confirm(
+                    console,
+                    plan(name, role),
+                    "role " + name,
+                    () -> Optional.ofNullable(KnownRoles.fetch(admin).byName().get(name))
+                            .map(now -> List.of(Set.copyOf(now.members()), Set.copyOf(now.acls()))));
             admin.deleteAcls(filters(name)).all().get();
         }
         console.printErr("Deleted role " + name + ".");

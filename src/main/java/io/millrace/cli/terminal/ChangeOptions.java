@@ -3,6 +3,8 @@ package io.millrace.cli.terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Option;
 
 /**
@@ -20,6 +22,12 @@ public final class ChangeOptions {
     private boolean yes;
 
     private final List<String> plan = new ArrayList<>();
+
+    /** Reads a value that is equal for as long as a plan is about the same objects. */
+    @FunctionalInterface
+    public interface Identities {
+        Object read() throws InterruptedException, ExecutionException;
+    }
 
     /** Ends a dry run, successfully. */
     static final class DryRunComplete extends RuntimeException {
@@ -55,6 +63,32 @@ public final class ChangeOptions {
     public void confirm(Console console, List<String> lines) throws IOException {
         stopIfDryRun(lines);
         Confirmation.require(console, lines, yes);
+    }
+
+    /**
+     * As {@link #confirm(Console, List)}, for a change whose request can only name its objects. Fails if their identities after the
+     * prompt are not those before it.
+     *
+     * @param subject names the objects for the error message
+     */
+    public void confirm(Console console, List<String> lines, String subject, Identities identities)
+            throws IOException, InterruptedException, ExecutionException {
+        Optional<Object> planned = prompts() ? Optional.of(identities.read()) : Optional.empty();
+        confirm(console, lines);
+        if (planned.isPresent() && !planned.get().equals(identities.read())) {
+            throw outdated(subject);
+        }
+    }
+
+    /** Returns whether a confirmation waits for the user. */
+    public boolean prompts() {
+        return !yes && !dryRun;
+    }
+
+    /** Returns the error for a confirmed plan that no longer applies. */
+    public static CommandFailure outdated(String subject) {
+        return CommandFailure.failed("Nothing was changed, because " + subject
+                + " changed after the plan was shown. Run the command again to review the current plan.");
     }
 
     /** Adds lines that only a dry run and {@code --json} show, before those of the next call. */

@@ -8,7 +8,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.admin.RetentionEffects.DataLoss;
 import io.millrace.http.admin.RetentionEffects.DataLosses;
 import io.millrace.http.admin.TopicDeletionResource.TopicDeletion;
-import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.dependents.TopicDependents.TopicDependentList;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
@@ -43,12 +42,23 @@ final class BrokerDependents {
     private Optional<String> address = Optional.empty();
 
     /**
-     * What the broker has reported. Immutable.
+     * What the broker has reported. Its maps have no entry for a topic if the broker was not reached. Immutable.
      *
-     * @param restorable by topic name, what remains after the deletion; has no entry for a topic if the broker was not reached
-     * @param records by topic name, the records that the broker has counted
+     * @param restorable by topic name, what remains after the deletion
+     * @param dryRuns by topic name, the plan of the deletion, unless the HTTP user may not delete the topic
      */
-    record Plan(List<String> lines, Map<String, Optional<Restorable>> restorable, Map<String, RecordAmount> records) {}
+    record Plan(List<String> lines, Map<String, Optional<Restorable>> restorable, Map<String, TopicDeletion> dryRuns) {
+        Optional<String> planId(String topic) {
+            return Optional.ofNullable(dryRuns.get(topic)).map(TopicDeletion::planId);
+        }
+
+        Optional<RecordAmount> records(String topic) {
+            return Optional.ofNullable(dryRuns.get(topic))
+                    .map(TopicDeletion::use)
+                    .flatMap(use -> Optional.ofNullable(use.records())
+                            .map(records -> new RecordAmount(records, 0, use.recordsEstimated())));
+        }
+    }
 
     /** Returns a client of the HTTP API. */
     BrokerHttpClient http(ClientOptions client, Admin admin) throws InterruptedException, ExecutionException {
@@ -59,16 +69,21 @@ final class BrokerDependents {
             throws InterruptedException {
         List<String> plan = new ArrayList<>();
         Map<String, Optional<Restorable>> restorable = new HashMap<>();
-        Map<String, RecordAmount> records = new HashMap<>();
+        Map<String, TopicDeletion> dryRuns = new HashMap<>();
         List<String> refusals = new ArrayList<>();
         try {
             BrokerHttpClient http = http(client, admin).withTimeout(TIMEOUT);
             for (TopicDescription topic : topics) {
-                TopicDependentList found = dependents(http, topic);
+                Optional<TopicDeletion> planned = dryRun(http, topic.name(), purge, plan, refusals);
+                TopicDependentList found =
+                        planned.isPresent() ? dependents(topic, planned.get()) : dependents(http, topic);
                 plan.addAll(ActiveClients.plan(http, topic.name()));
-                plan.addAll(linesOf(found, !purge && found.restorable() != null));
+                found.dependents().forEach(dependent -> plan.add(dependent.planLine()));
                 restorable.put(topic.name(), Optional.ofNullable(found.restorable()));
-                addDryRun(http, topic.name(), purge, plan, records).ifPresent(refusals::add);
+                planned.ifPresent(deletion -> {
+                    plan.addAll(deletion.warnings());
+                    dryRuns.put(topic.name(), deletion);
+                });
             }
         } catch (CommandFailure | ExecutionException unavailable) {
             topics.forEach(topic -> InternalTopicDefinition.of(topic.name())
@@ -80,30 +95,22 @@ final class BrokerDependents {
         if (dryRun && !refusals.isEmpty()) {
             throw CommandFailure.failed(String.join(" ", refusals));
         }
-        return new Plan(plan, restorable, records);
+        return new Plan(plan, restorable, dryRuns);
     }
 
-    /** The HTTP user may lack the permission to delete, which only the Kafka user needs. Returns why a policy rejects the deletion. */
-    private static Optional<String> addDryRun(
-            BrokerHttpClient http, String topic, boolean purge, List<String> plan, Map<String, RecordAmount> records)
+    /** The HTTP user may lack the permission to delete, which only the Kafka user needs. */
+    private static Optional<TopicDeletion> dryRun(
+            BrokerHttpClient http, String topic, boolean purge, List<String> plan, List<String> refusals)
             throws InterruptedException {
-        try {
-            BrokerHttpClient.Response response =
-                    http.send("DELETE", pathOf(topic) + "?dry_run=true&purge=" + purge, "");
-            if (response.errorCode() == ProblemCode.POLICY_VIOLATION.code()) {
-                plan.add(response.errorMessage());
-                return Optional.of(response.errorMessage());
-            }
-            TopicDeletion planned = http.read(response, TopicDeletion.class);
-            plan.addAll(planned.warnings());
-            if (planned.use() != null && planned.use().records() != null) {
-                records.put(
-                        topic,
-                        new RecordAmount(
-                                planned.use().records(), 0, planned.use().recordsEstimated()));
-            }
-        } catch (CommandFailure refused) {
-            plan.add("The open transactions of " + topic + " were not checked. " + refused.getMessage());
+        BrokerHttpClient.Response response = http.send("DELETE", pathOf(topic) + "?dry_run=true&purge=" + purge, "");
+        if (response.isOk()) {
+            return Optional.of(http.read(response, TopicDeletion.class));
+        }
+        if (response.errorCode() == ProblemCode.POLICY_VIOLATION.code()) {
+            plan.add(response.errorMessage());
+            refusals.add(response.errorMessage());
+        } else {
+            plan.add("The open transactions of " + topic + " were not checked. " + response.errorMessage());
         }
         return Optional.empty();
     }
@@ -132,27 +139,29 @@ final class BrokerDependents {
         }
     }
 
-    private static String pathOf(String topic) {
+    static String pathOf(String topic) {
         return "/admin/topics/" + BrokerHttpClient.urlEncode(topic);
     }
 
     private static TopicDependentList dependents(BrokerHttpClient http, TopicDescription topic)
             throws InterruptedException {
         TopicDependentList found = http.get(pathOf(topic.name()) + "/dependents", TopicDependentList.class);
-        if (!topic.topicId().toString().equals(found.topicId())) {
-            throw CommandFailure.failed("The HTTP address belongs to another cluster.");
-        }
+        requireSame(topic, found.topicId());
         return found;
     }
 
-    /** {@link DependentTopics} lists the views, and the effect on schedule topics. Only the broker knows whether a view can be restored. */
-    private static List<String> linesOf(TopicDependentList found, boolean restorable) {
-        return found.dependents().stream()
-                .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW || restorable)
-                .map(dependent -> dependent.kind() == TopicDependent.Kind.SCHEDULE
-                        ? dependent.description()
-                        : dependent.planLine())
-                .toList();
+    private static TopicDependentList dependents(TopicDescription topic, TopicDeletion planned) {
+        requireSame(topic, planned.topicId());
+        return new TopicDependentList(
+                topic.topicId().toString(),
+                Objects.requireNonNullElse(planned.dependents(), List.of()),
+                planned.restorable());
+    }
+
+    private static void requireSame(TopicDescription topic, @Nullable String reportedId) {
+        if (!topic.topicId().toString().equals(reportedId)) {
+            throw CommandFailure.failed("The HTTP address belongs to another cluster.");
+        }
     }
 
     /** The user has not chosen this address, so it gets no credentials. */

@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The views and schedule topics that a deletion plan must mention. Confined to its command. */
+/** The views and schedule topics that Kafka's protocol shows, for a deletion whose plan the broker cannot provide. Confined to its command. */
 final class DependentTopics {
     /** Each topic adds several kilobytes to the response. */
     private static final int TOPICS_PER_REQUEST = 200;
@@ -67,6 +67,11 @@ final class DependentTopics {
 
     boolean isView(String name) {
         return topicsByView.containsKey(name);
+    }
+
+    /** Returns whether this is a view of one of the topics. */
+    boolean isViewOf(String name, Set<String> topics) {
+        return isView(name) && topics.contains(topicsByView.get(name));
     }
 
     /** Lists the views that are deleted, because they or their topics were named. */

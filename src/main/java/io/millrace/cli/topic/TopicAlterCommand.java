@@ -116,7 +116,7 @@ public final class TopicAlterCommand implements Callable<Integer> {
             if (plan.isEmpty()) {
                 change.stopIfDryRun(plan);
             } else {
-                change.confirm(console, plan);
+                change.confirm(console, plan, "topic " + name, () -> topics.ids(List.of(name)));
             }
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
                 Config before = topics.config(name);

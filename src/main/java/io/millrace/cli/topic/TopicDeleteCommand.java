@@ -15,13 +15,13 @@ import io.millrace.http.deleted.DeletedTopics;
 import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
@@ -63,27 +63,74 @@ final class TopicDeleteCommand implements Callable<Integer> {
         this.console = console;
     }
 
+    /**
+     * The live topics to delete.
+     *
+     * @param topics without the views of these topics. Such a view is deleted with its topic, and only then restored with it
+     * @param dependents the named views, or all views and schedule topics if the broker has not reported them
+     */
+    private record Deletion(
+            Map<String, TopicDescription> topics, DependentTopics dependents, BrokerDependents.Plan reported) {
+        boolean isReported() {
+            return reported.restorable().size() == topics.size();
+        }
+
+        /** The ID of a topic does not cover a view that is created during the prompt. */
+        List<Object> identities() {
+            return List.of(
+                    topics.values().stream()
+                            .map(topic -> List.of(topic.topicId(), reported.planId(topic.name())))
+                            .toList(),
+                    dependents.viewPlan(topics.keySet()));
+        }
+    }
+
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         try (Topics topics = Topics.connect(client)) {
             if (purge) {
                 purge(topics);
             } else {
-                Map<String, TopicDescription> described = topics.describe(names);
-                BrokerDependents.Plan reported =
-                        brokerDependents.plan(client, topics.admin(), described.values(), false, change.dryRun());
-                change.confirm(console, plan(topics, described, reported));
-                topics.admin().deleteTopics(described.keySet()).all().get();
-                for (String name : described.keySet()) {
-                    console.printlnAndFlush("Deleted topic " + name + ".");
-                    reported.restorable()
-                            .getOrDefault(name, Optional.empty())
-                            .ifPresent(restorable ->
-                                    console.printErr("To undo this, run 'millrace topic restore " + name + "'."));
-                }
+                delete(topics);
             }
         }
         return ExitCode.OK;
+    }
+
+    private void delete(Topics topics) throws InterruptedException, ExecutionException, IOException {
+        Deletion deletion = find(topics, names);
+        confirm(topics, names, deletion, plan(topics, deletion));
+        topics.delete(deletion.topics().values());
+        for (String name : new TreeSet<>(names)) {
+            console.printlnAndFlush("Deleted topic " + name + ".");
+            if (deletion.reported()
+                    .restorable()
+                    .getOrDefault(name, Optional.empty())
+                    .isPresent()) {
+                console.printErr("To undo this, run 'millrace topic restore " + name + "'.");
+            }
+        }
+    }
+
+    private Deletion find(Topics topics, List<String> live) throws InterruptedException, ExecutionException {
+        Map<String, TopicDescription> described = topics.describe(live);
+        DependentTopics named = DependentTopics.among(topics.admin(), described.keySet());
+        Set<String> all = Set.copyOf(live);
+        described.keySet().removeIf(name -> named.isViewOf(name, all));
+        BrokerDependents.Plan reported =
+                brokerDependents.plan(client, topics.admin(), described.values(), purge, change.dryRun());
+        Deletion deletion = new Deletion(described, named, reported);
+        return deletion.isReported()
+                ? deletion
+                : new Deletion(described, DependentTopics.find(topics.admin()), reported);
+    }
+
+    private void confirm(Topics topics, List<String> live, Deletion deletion, List<String> plan)
+            throws InterruptedException, ExecutionException, IOException {
+        change.confirm(console, plan);
+        if (change.prompts() && !find(topics, live).identities().equals(deletion.identities())) {
+            throw ChangeOptions.outdated("a topic of the plan was created again, or what is deleted with it");
+        }
     }
 
     private void purge(Topics topics) throws InterruptedException, ExecutionException, IOException {
@@ -97,43 +144,39 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 .names()
                 .get();
         Set<String> restorable = restorable(http);
+        List<String> live =
+                names.stream().distinct().filter(existing::contains).sorted().toList();
         List<String> deleted = names.stream()
                 .distinct()
                 .filter(name -> !existing.contains(name) || restorable.contains(name))
                 .toList();
-        Map<String, TopicDescription> described =
-                topics.describe(names.stream().filter(existing::contains).toList());
-        BrokerDependents.Plan reported =
-                brokerDependents.plan(client, topics.admin(), described.values(), true, change.dryRun());
-        if (reported.restorable().size() < described.size()) {
+        Deletion deletion = find(topics, live);
+        if (!deletion.isReported()) {
             throw CommandFailure.failed("Nothing was changed: --purge needs the HTTP API of this cluster. "
-                    + String.join(" ", reported.lines()));
+                    + String.join(" ", deletion.reported().lines()));
         }
-        List<String> plan = plan(topics, described, reported);
+        List<String> plan = plan(topics, deletion);
+        Map<String, String> resultsByRequest = new LinkedHashMap<>();
+        deletion.topics()
+                .forEach((name, topic) -> resultsByRequest.put(
+                        BrokerHttpClient.planned(
+                                BrokerDependents.pathOf(name) + "?purge=true&id=" + topic.topicId(),
+                                deletion.reported().planId(name).orElse(null)),
+                        "Deleted and purged topic " + name + "."));
         for (String name : deleted) {
-            for (DeletedTopics.Topic topic : http.delete(
-                            DELETED + BrokerHttpClient.urlEncode(name) + "?dry_run=true", DeletedTopics.class)
-                    .topics()) {
-                if (!plan.contains(topic.purgeWarning())) {
-                    plan.add(topic.purgeWarning());
-                }
+            // The purge of a topic includes the deleted topics with its name, but that of a view does not.
+            if (!existing.contains(name) || deletion.dependents().isView(name)) {
+                String path = DELETED + BrokerHttpClient.urlEncode(name);
+                DeletedTopics planned = http.delete(path + "?dry_run=true", DeletedTopics.class);
+                planned.topics().forEach(topic -> plan.add(topic.purgeWarning()));
+                resultsByRequest.put(
+                        BrokerHttpClient.planned(path, planned.planId()), "Purged deleted topic " + name + ".");
             }
         }
-        change.confirm(console, plan);
-        // Views come first, because they are deleted with their topic.
-        DependentTopics dependents = DependentTopics.find(topics.admin());
-        for (String name : described.keySet().stream()
-                .sorted(Comparator.comparing(one -> !dependents.isView(one)))
-                .toList()) {
-            http.delete("/admin/topics/" + BrokerHttpClient.urlEncode(name) + "?purge=true");
-            console.printlnAndFlush("Deleted and purged topic " + name + ".");
-        }
-        Set<String> left = restorable(http); // The purge of a view leaves the deleted topics with its name.
-        for (String name : deleted) {
-            if (left.contains(name) || !existing.contains(name)) {
-                http.delete(DELETED + BrokerHttpClient.urlEncode(name));
-            }
-            console.printlnAndFlush("Purged deleted topic " + name + ".");
+        confirm(topics, live, deletion, plan);
+        for (var request : resultsByRequest.entrySet()) {
+            http.delete(request.getKey());
+            console.printlnAndFlush(request.getValue());
         }
         remains(cluster).forEach(console::printErr);
     }
@@ -159,19 +202,24 @@ final class TopicDeleteCommand implements Callable<Integer> {
         return lines;
     }
 
-    private List<String> plan(Topics topics, Map<String, TopicDescription> described, BrokerDependents.Plan reported)
-            throws InterruptedException, ExecutionException {
-        Map<String, RecordAmount> counts = new HashMap<>();
-        topics.recordCounts(described.values())
-                .forEach((name, offsets) -> counts.put(name, RecordAmount.ofOffsets(offsets)));
-        counts.putAll(reported.records());
-        DependentTopics dependents = DependentTopics.find(topics.admin());
-        List<TopicDescription> withLogs = described.values().stream()
+    private List<String> plan(Topics topics, Deletion deletion) throws InterruptedException, ExecutionException {
+        BrokerDependents.Plan reported = deletion.reported();
+        DependentTopics dependents = deletion.dependents();
+        Set<String> deleted = deletion.topics().keySet();
+        List<TopicDescription> withLogs = deletion.topics().values().stream()
                 .filter(topic -> !dependents.isView(topic.name()))
                 .toList();
+        Map<String, RecordAmount> counts = new HashMap<>();
+        deleted.forEach(name -> reported.records(name).ifPresent(records -> counts.put(name, records)));
+        topics.recordCounts(withLogs.stream()
+                        .filter(topic -> !counts.containsKey(topic.name()))
+                        .toList())
+                .forEach((name, offsets) -> counts.put(name, RecordAmount.ofOffsets(offsets)));
         List<String> plan = plan(withLogs, counts, name -> purge ? PERMANENT : heading(reported.restorable(), name));
-        plan.addAll(dependents.viewPlan(described.keySet()));
-        plan.addAll(dependents.schedulePlan(described.keySet()));
+        plan.addAll(dependents.viewPlan(deleted));
+        if (!deletion.isReported()) {
+            plan.addAll(dependents.schedulePlan(deleted));
+        }
         plan.addAll(reported.lines());
         return plan;
     }

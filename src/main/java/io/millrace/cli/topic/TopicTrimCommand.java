@@ -11,6 +11,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.InstantText;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.RecordAmount;
+import io.millrace.http.admin.TopicPurge.PlannedRecords;
 import io.millrace.http.admin.TopicPurge.PurgePlan;
 import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.group.TopicGroup;
@@ -65,14 +66,20 @@ final class TopicTrimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        PurgePlan plan = send(true);
+        String path = "/admin/topics/" + BrokerHttpClient.urlEncode(topic) + "/empty";
+        String selected = partition.map(index -> "&partition=" + index).orElse("");
+        PurgePlan plan = node.httpClient().post(path + "?dry_run=true" + selected + bound(), Map.of(), PurgePlan.class);
         requireComplete(plan, "Nothing was deleted.");
         if (change.dryRun() && json.enabled()) {
             console.printJson(plan);
             return ExitCode.OK;
         }
         change.confirm(console, describe(plan));
-        PurgePlan done = send(false);
+        PurgePlan done = node.httpClient()
+                .post(
+                        BrokerHttpClient.planned(path + "?dry_run=false" + selected, plan.planId()),
+                        new PlannedRecords(plan.endOffsets()),
+                        PurgePlan.class);
         json.print(
                 console,
                 done,
@@ -80,12 +87,6 @@ final class TopicTrimCommand implements Callable<Integer> {
                         + RecordAmount.describe(done.records(), done.recordsEstimated()) + " from " + topic + "."));
         requireComplete(done, "Run the command again to see which records remain.");
         return ExitCode.OK;
-    }
-
-    private PurgePlan send(boolean dryRun) throws InterruptedException {
-        String path = "/admin/topics/" + BrokerHttpClient.urlEncode(topic) + "/empty?dry_run=" + dryRun + bound()
-                + partition.map(index -> "&partition=" + index).orElse("");
-        return node.httpClient().post(path, Map.of(), PurgePlan.class);
     }
 
     private String bound() {

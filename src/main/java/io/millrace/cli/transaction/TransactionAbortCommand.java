@@ -8,7 +8,9 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -77,9 +79,22 @@ final class TransactionAbortCommand implements Callable<Integer> {
             plan.add("  " + described.getKey() + ": " + described.getValue().state() + ", "
                     + DisplayFormat.count(described.getValue().topicPartitions().size(), "partition"));
         }
-        change.confirm(console, plan);
+        change.confirm(console, plan, "a transaction of the plan", () -> identities(admin));
         admin.fenceProducers(ids).all().get();
         ids.forEach(id -> console.printlnAndFlush("Aborted any ongoing transaction of " + id + "."));
+    }
+
+    /** Fencing also aborts a transaction that began after the plan, or that a new producer began. */
+    private Map<String, List<Object>> identities(Admin admin) throws InterruptedException, ExecutionException {
+        Map<String, List<Object>> found = new HashMap<>();
+        KnownTransactions.describe(admin, client.outages(), ids)
+                .forEach((id, transaction) -> found.put(
+                        id,
+                        List.of(
+                                transaction.producerId(),
+                                transaction.producerEpoch(),
+                                transaction.transactionStartTimeMs())));
+        return found;
     }
 
     private void abortHanging(Admin admin, TopicPartition partition, long producer)

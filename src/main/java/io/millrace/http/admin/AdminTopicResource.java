@@ -16,6 +16,7 @@ import io.millrace.common.config.ConfigValue;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -23,6 +24,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.admin.TopicStats.TopicMetrics;
 import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ReportedState;
+import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
 import io.millrace.http.proxy.ConfigChanges;
 import io.millrace.http.proxy.TopicViews;
@@ -90,7 +92,8 @@ public final class AdminTopicResource {
     record TopicConfigPlan(
             String topic,
             @JsonUnwrapped ConfigPlan plan,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use,
+            @Doc(PlanId.FIELD) String planId) {}
 
     record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
 
@@ -99,7 +102,8 @@ public final class AdminTopicResource {
             String topic,
             int count,
             List<PartitionState> added,
-            @JsonInclude(NON_EMPTY) List<String> warnings) {}
+            @JsonInclude(NON_EMPTY) List<String> warnings,
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
@@ -150,9 +154,11 @@ public final class AdminTopicResource {
                         "/admin/topics/{topic}/configs",
                         onTopic(ALTER_CONFIGS),
                         "Alters topic configs. A null value resets a config to its default")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .handle(ConfigPlan.Request.class, TopicConfigPlan.class, this::alter);
         routes.post("/admin/topics/{topic}/partitions", onTopic(ALTER), "Increases the partition count of a topic")
+                .query(PlanId.PARAMETER)
                 .dryRun()
                 .handle(PartitionCount.class, AddedPartitions.class, this::addPartitions);
         routes.get("/admin/partitions", CHECKED_BY_RESOURCE, "Lists partitions, optionally filtered by state")
@@ -241,6 +247,7 @@ public final class AdminTopicResource {
 
     private Future<TopicConfigPlan> alter(ApiRequest request, ConfigPlan.Request body) {
         TopicRegistration topic = views.topic(request);
+        String planId = PlanId.verify(request, topic);
         boolean dryRun = request.dryRun();
         AlterConfig command =
                 body.toCommand(new AlterConfig.TopicTarget(topic.name())).byReaderOf(request.permissions()::mayRead);
@@ -257,21 +264,22 @@ public final class AdminTopicResource {
                             ? topicUsage
                                     .of(topic, request.permissions())
                                     .compose(use -> effects.of(change)
-                                            .map(losses ->
-                                                    new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
-                            : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null)));
+                                            .map(losses -> new TopicConfigPlan(
+                                                    topic.name(), plan.asDryRun(losses), use, planId)))
+                            : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null, planId)));
         });
     }
 
     private Future<AddedPartitions> addPartitions(ApiRequest request, PartitionCount body) {
         TopicRegistration topic = views.topic(request);
+        String planId = PlanId.verify(request, topic);
         String name = topic.name();
         List<String> warnings = configs.effective(topic).cleanupCompact()
                 ? List.of(TopicChangeWarnings.ofCompactedPartitions(name))
                 : List.of();
         return topics.addPartitions(List.of(new AddPartitions(name, body.count(), Optional.empty())), request.dryRun())
                 .map(outcomes -> states(name, Problems.valueOf(outcomes.get(0)).partitions(), false))
-                .map(added -> new AddedPartitions(request.dryRun(), name, body.count(), added, warnings));
+                .map(added -> new AddedPartitions(request.dryRun(), name, body.count(), added, warnings, planId));
     }
 
     private record PartitionEntry(String topic, PartitionRegistration partition) {}

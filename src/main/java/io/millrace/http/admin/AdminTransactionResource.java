@@ -23,6 +23,7 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -94,7 +95,11 @@ public final class AdminTransactionResource {
 
     public record TransactionDetails(@JsonUnwrapped TransactionRow row, List<NamedPartition> partitions) {}
 
-    record AbortPlan(boolean dryRun, String effect, TransactionDetails transaction) {}
+    record AbortPlan(
+            boolean dryRun,
+            String effect,
+            TransactionDetails transaction,
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final TransactionService transactions;
     private final TransactionOwners owners;
@@ -145,6 +150,7 @@ public final class AdminTransactionResource {
                         "/admin/transactions/{id}/abort",
                         onTransaction(WRITE),
                         "Aborts an open transaction and fences its producer")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .via(local -> byCoordinator("transaction-abort", local))
                 .handle(AbortPlan.class, this::abort);
@@ -288,7 +294,13 @@ public final class AdminTransactionResource {
             AbortPlan plan = new AbortPlan(
                     dryRun,
                     "The producer is fenced, and the transaction is aborted unless the producer commits it first.",
-                    details);
+                    details,
+                    PlanId.verify(
+                            request,
+                            "the transaction of " + row.transactionalId(),
+                            row.producerId(),
+                            row.producerEpoch(),
+                            String.valueOf(row.startedMs())));
             return dryRun
                     ? Future.succeededFuture(plan)
                     : untilCompleted(

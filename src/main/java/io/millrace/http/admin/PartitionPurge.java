@@ -51,6 +51,10 @@ public final class PartitionPurge {
     /** The records to delete: those before an offset or a time, or else all. */
     record Bound(Optional<Long> offset, Optional<Long> timestampMs) {
         static final Bound ALL = new Bound(Optional.empty(), Optional.empty());
+
+        static Bound before(long offset) {
+            return new Bound(Optional.of(offset), Optional.empty());
+        }
     }
 
     private final OffsetService offsets;

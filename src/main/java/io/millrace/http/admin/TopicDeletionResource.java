@@ -9,6 +9,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -80,7 +81,9 @@ public record TopicDeletionResource(
             List<DeletedTopics.Topic> purgedTopics,
 
             @Doc("Sentences about these topics and about open transactions. Only in a dry run") @JsonInclude(NON_EMPTY)
-            List<String> warnings) {
+            List<String> warnings,
+
+            @Doc(PlanId.FIELD) String planId) {
         public TopicDeletion {
             warnings = Objects.requireNonNullElse(warnings, List.of());
         }
@@ -101,7 +104,8 @@ public record TopicDeletionResource(
                         Param.flag(
                                 "purge",
                                 "Whether to erase the records at once, so that neither the topic nor a deleted one with its name can be restored"),
-                        Param.text("id", "The topic_id of the plan, so that a new topic with the name is not deleted"))
+                        Param.text("id", "The topic_id of the plan, so that a new topic with the name is not deleted"),
+                        PlanId.PARAMETER)
                 .destructive()
                 .handle(TopicDeletion.class, this::delete);
         routes.get(
@@ -138,8 +142,18 @@ public record TopicDeletionResource(
         List<String> earlierIds =
                 earlier.stream().map(one -> publicId(one.topic())).sorted().toList();
         Future<Optional<Restorable>> restorable = purge ? Future.succeededFuture(Optional.empty()) : restorable(topic);
-        return restorable
-                .compose(RequestScope.carry(known ->
+        List<String> viewIds = cluster.image().views().of(topic.id()).stream()
+                .map(view -> view.id().toString())
+                .sorted()
+                .toList();
+        Future<String> planId = restorable.map(kept -> PlanId.verify(
+                request,
+                "topic " + topic.name() + " or what is deleted with it",
+                topic.id(),
+                viewIds,
+                earlierIds,
+                kept.map(Restorable::remoteOnly)));
+        return planId.compose(RequestScope.carry(verified ->
                         (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge)))
                 .map(outcomes -> Problems.valueOf(outcomes.get(0)))
                 .compose(deleted -> (dryRun
@@ -157,7 +171,8 @@ public record TopicDeletionResource(
                                 restorable.result().orElse(null),
                                 earlierIds,
                                 effects.purged(),
-                                effects.warnings())));
+                                effects.warnings(),
+                                planId.result())));
     }
 
     private Future<Effects> effects(

@@ -9,8 +9,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.OperationError;
 import io.millrace.common.RecordAmount;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.OptionalBody;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.PartitionPurge.PurgedPartition;
@@ -33,7 +36,10 @@ import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +51,20 @@ public final class TopicPurge {
     /** Has its own name, because a broker of the previous release would ignore the parameters and delete everything. */
     private static final String TRIM_HERE = "topic-trim";
 
+    /** Likewise, for a request with the end offsets of a plan. */
+    private static final String PLANNED_HERE = "topic-trim-planned";
+
+    /** The offset before which the records of a partition are deleted. */
+    public record EndOffset(
+            @io.millrace.http.json.Range(min = 0) int partition,
+            @io.millrace.http.json.Range(min = 0) long offset) {}
+
+    /** Limits a deletion to the records that its plan has counted. */
+    @OptionalBody
+    public record PlannedRecords(
+            @Doc("The end_offsets of the dry run. Later records and other partitions are kept") @Nullable
+            List<EndOffset> endOffsets) {}
+
     public record PurgePlan(
             boolean dryRun,
             String topic,
@@ -55,7 +75,12 @@ public final class TopicPurge {
             @JsonInclude(NON_NULL) @Nullable TopicUse use,
 
             @Doc("Only in a dry run") @JsonInclude(NON_EMPTY)
-            List<TopicDependent> dependents) {}
+            List<TopicDependent> dependents,
+
+            @Doc("Where the deleted records end. Send them in the body after a dry run")
+            List<EndOffset> endOffsets,
+
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
@@ -92,6 +117,7 @@ public final class TopicPurge {
     public void addTo(RouteTable.Builder routes) {
         nodes.serve(EMPTY_HERE, this::purgeLocal);
         nodes.serve(TRIM_HERE, this::purgeLocal);
+        nodes.serve(PLANNED_HERE, this::purgeLocal);
         routes.post(
                         "/admin/topics/{topic}/empty",
                         onTopic(DELETE),
@@ -102,12 +128,15 @@ public final class TopicPurge {
                         Param.number(
                                 "before_ms",
                                 "Delete only the records before the first one with this or a later timestamp"),
-                        Param.number("partition", "Delete records only from this partition"))
+                        Param.number("partition", "Delete records only from this partition"),
+                        PlanId.PARAMETER)
+                .accepts(PlannedRecords.class)
                 .handle(PurgePlan.class, this::purge);
     }
 
     private Future<PurgePlan> purge(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
+        String planId = PlanId.verify(request, topic);
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
         }
@@ -121,40 +150,64 @@ public final class TopicPurge {
         int selected = selected(topic, request).size();
         boolean trims = !bound(request).equals(PartitionPurge.Bound.ALL)
                 || selected < topic.partitions().size();
+        String handler = plannedEnds(request).isPresent() ? PLANNED_HERE : trims ? TRIM_HERE : EMPTY_HERE;
         boolean dryRun = request.dryRun();
         Future<TopicUse> usage = dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
         Future<List<TopicDependent>> affected =
                 dryRun ? dependents.of(List.of(topic), request.permissions()) : Future.succeededFuture(List.of());
-        return nodes.queryLeadersOf(trims ? TRIM_HERE : EMPTY_HERE, request, topic)
-                .compose(responses -> {
-                    List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
-                            .sorted(Comparator.comparingInt(PurgedPartition::partition))
-                            .toList();
-                    long total =
-                            purged.stream().mapToLong(PurgedPartition::records).sum();
-                    int missing = selected - purged.size();
-                    return Future.all(usage, affected)
-                            .map(both -> new PurgePlan(
-                                    dryRun,
-                                    topic.name(),
-                                    total,
-                                    purged.stream().anyMatch(PurgedPartition::recordsEstimated),
-                                    purged,
-                                    missing,
-                                    usage.result(),
-                                    affected.result()));
-                });
+        return nodes.queryLeadersOf(handler, request, topic).compose(responses -> {
+            List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
+                    .sorted(Comparator.comparingInt(PurgedPartition::partition))
+                    .toList();
+            long total = purged.stream().mapToLong(PurgedPartition::records).sum();
+            int missing = selected - purged.size();
+            return Future.all(usage, affected)
+                    .map(both -> new PurgePlan(
+                            dryRun,
+                            topic.name(),
+                            total,
+                            purged.stream().anyMatch(PurgedPartition::recordsEstimated),
+                            purged,
+                            missing,
+                            usage.result(),
+                            affected.result(),
+                            endOffsets(purged),
+                            planId));
+        });
+    }
+
+    private static List<EndOffset> endOffsets(List<PurgedPartition> purged) {
+        return purged.stream()
+                .filter(one -> one.message() == null)
+                .map(one -> new EndOffset(one.partition(), Objects.requireNonNull(one.endOffset())))
+                .toList();
+    }
+
+    private static Optional<Map<Integer, Long>> plannedEnds(ApiRequest request) {
+        Optional<List<EndOffset>> ends = RequestBodies.omits(request.body(), PlannedRecords.class)
+                ? Optional.empty()
+                : Optional.ofNullable(request.bodyAs(PlannedRecords.class).endOffsets());
+        if (ends.isPresent() && !bound(request).equals(PartitionPurge.Bound.ALL)) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "Specify only one of end_offsets, before_offset and before_ms.");
+        }
+        return ends.map(
+                all -> all.stream().collect(Collectors.toMap(EndOffset::partition, EndOffset::offset, Math::min)));
     }
 
     private Future<List<PurgedPartition>> purgeLocal(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
+        PlanId.verify(request, topic);
+        Optional<Map<Integer, Long>> planned = plannedEnds(request);
         boolean dryRun = request.dryRun();
         List<Future<PurgedPartition>> emptied =
                 selected(cluster.image().topic(topic.id()).orElse(topic), request).stream()
                         .filter(partition -> partition.leader() == nodeId)
                         .map(partition -> partitions.purge(
                                 new PartitionRef(topic.id(), topic.name(), partition.partition(), -1),
-                                bound(request),
+                                planned.map(ends -> PartitionPurge.Bound.before(
+                                                ends.getOrDefault(partition.partition(), 0L)))
+                                        .orElseGet(() -> bound(request)),
                                 range -> count(topic, range),
                                 dryRun))
                         .toList();

@@ -8,6 +8,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.TopicId;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -62,7 +63,9 @@ public final class DeletedTopicResource {
                         "/admin/deleted-topics/{topic}",
                         onTopic(DELETE),
                         "Purges the deleted topics with a name, so that they cannot be restored")
-                .query(Param.text("id", "Topic ID, to purge only one of several deleted topics with the same name"))
+                .query(
+                        Param.text("id", "Topic ID, to purge only one of several deleted topics with the same name"),
+                        PlanId.PARAMETER)
                 .destructive()
                 .handle(DeletedTopics.class, this::purge);
     }
@@ -86,6 +89,15 @@ public final class DeletedTopicResource {
                 .purge(name, id)
                 .map(Problems::valueOf)
                 .compose(descriptions::of)
+                .map(found -> new DeletedTopics(
+                        found.topics(),
+                        PlanId.verify(
+                                request,
+                                "a deleted topic named " + name,
+                                found.topics().stream()
+                                        .map(DeletedTopics.Topic::id)
+                                        .sorted()
+                                        .toList())))
                 .compose(RequestScope.carry(plan -> request.dryRun()
                         ? Future.succeededFuture(plan)
                         : topics.purge(name, id).map(Problems::valueOf).map(plan)));

@@ -4,13 +4,21 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.RecordAmount;
+import io.millrace.http.PlanId;
 import io.millrace.http.json.Doc;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Deleted topics that can be restored. Immutable. */
-public record DeletedTopics(List<Topic> topics) {
+public record DeletedTopics(
+        List<Topic> topics,
+        @Doc(PlanId.FIELD) @JsonInclude(NON_EMPTY) @Nullable String planId) {
+    public DeletedTopics(List<Topic> topics) {
+        this(topics, null);
+    }
+
     static final String RECORDS_ESTIMATED = "Whether records is an estimate";
 
     public record Topic(

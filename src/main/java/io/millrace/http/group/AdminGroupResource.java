@@ -7,10 +7,12 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.BrokerCall.OfTopic;
@@ -26,6 +28,7 @@ import io.millrace.service.GroupLookup;
 import io.millrace.service.OffsetResetService;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +53,10 @@ public final class AdminGroupResource {
 
             @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
-    record GroupDeletion(boolean dryRun, String groupId) {}
+    record GroupDeletion(
+            boolean dryRun,
+            String groupId,
+            @Doc(PlanId.FIELD) String planId) {}
 
     public AdminGroupResource(
             GroupService groups,
@@ -84,13 +90,16 @@ public final class AdminGroupResource {
                 .via(forwarding.as("group"))
                 .handle(GroupDetails.class, this::describe);
         routes.post("/admin/groups/{group}/reset", onGroup(READ), "Resets the committed offsets of an empty group")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .via(forwarded.toOwner("group-reset", this::resetBy, CoordinatorForwarding.TIMEOUT_MS))
                 .handle(
                         GroupOffsetReset.OffsetReset.class,
                         GroupOffsetReset.OffsetResetPlan.class,
-                        (request, body) -> GroupOffsetReset.handle(reset, counts, request, body));
+                        (request, body) ->
+                                GroupOffsetReset.handle(reset, counts, new TopicViews(cluster), request, body));
         routes.delete("/admin/groups/{group}", onGroup(DELETE), "Deletes an empty group and its committed offsets")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .via(forwarding.as("group-delete"))
                 .handle(GroupDeletion.class, this::delete);
@@ -135,9 +144,22 @@ public final class AdminGroupResource {
         boolean dryRun = request.dryRun();
         return lookup.requireEmpty(groupId)
                 .map(Problems::valueOf)
-                .compose(group -> dryRun
-                        ? Future.succeededFuture()
-                        : groups.submit(groupId, new DeleteGroup(groupId)).map(Problems::valueOf))
-                .map(done -> new GroupDeletion(dryRun, groupId));
+                .compose(group ->
+                        group.isShareGroup() ? Future.succeededFuture(List.of("share")) : committedOffsets(groupId))
+                .map(offsets -> new GroupDeletion(dryRun, groupId, PlanId.verify(request, "group " + groupId, offsets)))
+                .compose(plan -> dryRun
+                        ? Future.succeededFuture(plan)
+                        : groups.submit(groupId, new DeleteGroup(groupId))
+                                .map(Problems::valueOf)
+                                .map(plan));
+    }
+
+    /** A group has no ID, but one that is used or created again has other offsets. */
+    private Future<List<String>> committedOffsets(String groupId) {
+        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.empty()))
+                .map(fetched -> Problems.valueOf(fetched).offsets().stream()
+                        .map(one -> one.partition() + ":" + one.offset())
+                        .sorted()
+                        .toList());
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.http.group;
 
 import io.millrace.common.RecordAmount;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -9,6 +10,8 @@ import io.millrace.http.cluster.RecordCounts;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.OneOf;
 import io.millrace.http.json.Range;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.LeaderRecords;
 import io.millrace.service.OffsetResetService;
 import io.millrace.service.reset.ResetPlan;
@@ -127,7 +130,9 @@ final class GroupOffsetReset {
             long repeatedRecords,
 
             @Doc("Whether the numbers of records are estimates")
-            boolean recordsEstimated) {
+            boolean recordsEstimated,
+
+            @Doc(PlanId.FIELD) String planId) {
         record Partition(
                 String topic,
                 int partition,
@@ -138,7 +143,11 @@ final class GroupOffsetReset {
     }
 
     static Future<OffsetResetPlan> handle(
-            OffsetResetService service, RecordCounts counts, ApiRequest request, OffsetReset body) {
+            OffsetResetService service, RecordCounts counts, TopicViews topics, ApiRequest request, OffsetReset body) {
+        String planId = PlanId.verify(
+                request,
+                "topic " + body.topic(),
+                topics.image(request).topic(body.topic()).map(TopicRegistration::id));
         OffsetResetService.Reset reset = new OffsetResetService.Reset(
                 request.pathParameter("group"),
                 body.topic(),
@@ -155,11 +164,14 @@ final class GroupOffsetReset {
                                                 Math.min(move.from(), move.to()),
                                                 Math.max(move.from(), move.to())))
                                         .toList())
-                        .map(counted -> describe(reset, result, counted)));
+                        .map(counted -> describe(reset, result, counted, planId)));
     }
 
     private static OffsetResetPlan describe(
-            OffsetResetService.Reset reset, OffsetResetService.Result result, Map<Integer, RecordAmount> counted) {
+            OffsetResetService.Reset reset,
+            OffsetResetService.Result result,
+            Map<Integer, RecordAmount> counted,
+            String planId) {
         List<OffsetResetPlan.Partition> partitions = new ArrayList<>();
         for (int index = 0; index < result.plan().changes().size(); index++) {
             ResetPlan.Change change = result.plan().changes().get(index);
@@ -185,6 +197,7 @@ final class GroupOffsetReset {
                 partitions.stream()
                         .mapToLong(OffsetResetPlan.Partition::repeatedRecords)
                         .sum(),
-                counted.values().stream().anyMatch(RecordAmount::estimated));
+                counted.values().stream().anyMatch(RecordAmount::estimated),
+                planId);
     }
 }

@@ -78,7 +78,9 @@ final class IgnoredInput {
                         ProblemCode.BAD_PARAMETER,
                         route.method() + " " + route.path() + " does not support dry_run. Nothing was changed.");
             }
-        } else if (spec.requests().isEmpty()) {
+        } else if (spec.requests().isEmpty()
+                || RequestBodies.omits(
+                        request.body(), spec.requests().get(0).shape().type())) {
             checkUnusedBody(route, request);
         } else if (spec.destructive()) {
             // The handler may read the body itself.

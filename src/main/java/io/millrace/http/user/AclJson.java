@@ -163,4 +163,9 @@ final class AclJson {
     static RequestRejectedException invalid(String sentence) {
         return new RequestRejectedException(ProblemCode.UNPROCESSABLE, sentence);
     }
+
+    /** Returns what identifies these ACLs in a plan. */
+    static List<String> identities(List<AclEntry> acls) {
+        return acls.stream().map(AclEntry::toString).sorted().toList();
+    }
 }

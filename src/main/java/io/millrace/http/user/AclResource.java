@@ -8,11 +8,13 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.collection.TopN;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.json.Doc;
 import io.millrace.http.json.Required;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
@@ -46,7 +48,10 @@ final class AclResource {
 
     record AddedAcls(List<Acl> added, List<Acl> existing, AclChangeImpact.Summary effects) {}
 
-    record RemovedAcls(List<Acl> removed, AclChangeImpact.Summary effects) {}
+    record RemovedAcls(
+            List<Acl> removed,
+            AclChangeImpact.Summary effects,
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final AccessService access;
     private final AclAuthorizer authorizer;
@@ -81,6 +86,7 @@ final class AclResource {
                         onCluster(ALTER),
                         "Deletes the ACLs that match all parameters. dry_run returns the ACLs and the permissions that each principal would lose")
                 .destructive()
+                .query(PlanId.PARAMETER)
                 .query(AclQueryFilter.PERMISSION)
                 .query(AclQueryFilter.DETAILS)
                 .handle(RemovedAcls.class, this::remove);
@@ -133,15 +139,17 @@ final class AclResource {
         List<AclEntry> before = access.acls();
         List<AclEntry> removed =
                 before.stream().filter(filter).sorted(BY_PRINCIPAL).toList();
+        String planId = PlanId.verify(request, "a matching ACL", AclJson.identities(removed));
+        Set<AclEntry> planned = Set.copyOf(removed);
         AclChangeImpact.Summary effects = effects(
                         before, before.stream().filter(filter.negate()).toList(), removed, request)
                 .summary();
         return request.dryRun()
-                ? Future.succeededFuture(new RemovedAcls(Acl.ofAll(removed), effects))
-                : access.remove(List.of(
-                                rule -> filter.test(rule) && RoleMember.of(rule).isEmpty()))
+                ? Future.succeededFuture(new RemovedAcls(Acl.ofAll(removed), effects, planId))
+                : access.remove(List.of(rule ->
+                                planned.contains(rule) && RoleMember.of(rule).isEmpty()))
                         .map(outcome -> new RemovedAcls(
-                                Acl.ofAll(Problems.valueOf(outcome).get(0)), effects));
+                                Acl.ofAll(Problems.valueOf(outcome).get(0)), effects, planId));
     }
 
     private AclChangeImpact effects(

@@ -9,11 +9,13 @@ import static java.util.stream.Collectors.groupingBy;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.json.Doc;
 import io.millrace.http.json.Required;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
@@ -49,7 +51,12 @@ final class RoleResource {
 
     record RoleChange(@JsonUnwrapped Role role, AclChangeImpact.Summary effects) {}
 
-    record RoleDeletion(String name, Set<String> members, List<Acl> acls, AclChangeImpact.Summary effects) {}
+    record RoleDeletion(
+            String name,
+            Set<String> members,
+            List<Acl> acls,
+            AclChangeImpact.Summary effects,
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final AccessService access;
     private final AclAuthorizer authorizer;
@@ -87,6 +94,7 @@ final class RoleResource {
                         onCluster(ALTER),
                         "Deletes a role and its ACLs. dry_run returns the ACLs and the permissions that each principal would lose")
                 .destructive()
+                .query(PlanId.PARAMETER)
                 .handle(RoleDeletion.class, this::delete);
     }
 
@@ -167,6 +175,8 @@ final class RoleResource {
         String role = existingRole(request);
         AclSet before = access.index();
         List<AclEntry> rules = before.forRole(role);
+        Set<String> members = new TreeSet<>(before.roles().of(role));
+        String planId = PlanId.verify(request, "role " + role, members, AclJson.identities(rules));
         List<AclEntry> others =
                 before.all().stream().filter(rule -> !rules.contains(rule)).toList();
         AclSet after = before.with(others).with(before.roles().with(role, Set.of()));
@@ -174,8 +184,7 @@ final class RoleResource {
         Future<List<AclEntry>> removed = request.dryRun()
                 ? Future.succeededFuture(rules)
                 : access.deleteRole(role).map(Problems::valueOf);
-        return removed.map(
-                acls -> new RoleDeletion(role, new TreeSet<>(before.roles().of(role)), Acl.ofAll(acls), effects));
+        return removed.map(acls -> new RoleDeletion(role, members, Acl.ofAll(acls), effects, planId));
     }
 
     private AclChangeImpact.Summary effects(AclSet before, AclSet after, String role, ApiRequest request) {

@@ -12,6 +12,7 @@ import io.millrace.common.Secret;
 import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +96,9 @@ final class UserResource {
             boolean isCaller,
 
             @Doc("Whether no principal would be left that can manage users and ACLs")
-            boolean noAdminRemains) {}
+            boolean noAdminRemains,
+
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final Vertx vertx;
     private final UserService users;
@@ -135,8 +139,11 @@ final class UserResource {
                 .handle(UserCredentials.class, CreatedUser.class, this::create);
         routes.delete("/admin/users/{user}", onCluster(ALTER), "Deletes a user. dry_run returns the effects")
                 .destructive()
-                .query(Param.flag(
-                        "acls", "Whether to also delete the user's ACLs and role memberships. Defaults to true"))
+                .query(
+                        Param.flag(
+                                "acls",
+                                "Whether to also delete the user's ACLs and role memberships. Defaults to true"),
+                        PlanId.PARAMETER)
                 .handle(UserDeletion.class, this::delete);
     }
 
@@ -251,12 +258,15 @@ final class UserResource {
         List<AclEntry> rules = access.acls().stream()
                 .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
                 .toList();
-        UserDeletion reply = new UserDeletion(
-                user,
-                Acl.ofAll(rules),
-                access.roles().ofMember(KnownPrincipals.principal(user)),
-                isCaller(user, request),
-                isLastAdmin(user));
+        List<String> roles = access.roles().ofMember(KnownPrincipals.principal(user));
+        String planId = PlanId.verify(
+                request,
+                "user " + user,
+                ScramCredential.identityOf(users.users().of(user)),
+                AclJson.identities(rules),
+                new TreeSet<>(roles));
+        UserDeletion reply =
+                new UserDeletion(user, Acl.ofAll(rules), roles, isCaller(user, request), isLastAdmin(user), planId);
         if (request.dryRun()) {
             return Future.succeededFuture(reply);
         }

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.millrace.common.Secret;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
 
 /**
  * A stored SCRAM credential (RFC 5802): enough to verify a password, but not to authenticate. Immutable and never
@@ -42,6 +44,15 @@ public final class ScramCredential {
         byte[] clientKey = mechanism.mac(saltedPassword, "Client Key".getBytes(UTF_8));
         byte[] serverKey = mechanism.mac(saltedPassword, "Server Key".getBytes(UTF_8));
         return new ScramCredential(mechanism, iterations, salt, mechanism.hash(clientKey), serverKey);
+    }
+
+    /** Returns a text that changes whenever one of the credentials is replaced. It has only their salts, which are public. */
+    public static String identityOf(List<ScramCredential> credentials) {
+        return credentials.stream()
+                .map(one -> HexFormat.of().formatHex(one.salt()))
+                .sorted()
+                .toList()
+                .toString();
     }
 
     /** Returns whether the password matches. Takes milliseconds. */

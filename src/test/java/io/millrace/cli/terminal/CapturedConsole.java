@@ -6,6 +6,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.server.CommandWiring;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
@@ -22,6 +23,31 @@ public final class CapturedConsole {
 
     /** Creates a console that runs an action, once, when the first bytes of its output are written. */
     public CapturedConsole(String input, Runnable onOutput) {
+        this(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), onOutput);
+    }
+
+    /** Returns a console that runs an action while a prompt waits, and then confirms. */
+    public static CapturedConsole confirmingAfter(Runnable action) {
+        return new CapturedConsole(
+                new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
+                    @Override
+                    public synchronized int read() {
+                        byte[] one = new byte[1];
+                        return read(one, 0, 1) < 0 ? -1 : one[0];
+                    }
+
+                    @Override
+                    public synchronized int read(byte[] bytes, int offset, int length) {
+                        if (pos == 0) {
+                            action.run();
+                        }
+                        return super.read(bytes, offset, length);
+                    }
+                },
+                () -> {});
+    }
+
+    private CapturedConsole(InputStream in, Runnable onOutput) {
         out = new ByteArrayOutputStream() {
             @Override
             public synchronized void write(byte[] bytes, int offset, int length) {
@@ -32,7 +58,7 @@ public final class CapturedConsole {
             }
         };
         console = new Console(
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                in,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 false);

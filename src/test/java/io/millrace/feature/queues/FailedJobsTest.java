@@ -39,6 +39,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queue of the application API keeps its failed records, on a broker with the default DLQ configs. */
 @Tag("slow")
@@ -636,6 +638,93 @@ class FailedJobsTest {
         assertThat(awaitFailed(queue, 1).get(0).getString("error")).contains("1499 of the jobs from offset 1 to 1499");
         assertThat(http.get(queue.substring(0, queue.length() - 1)).json().getInteger("failed"))
                 .isEqualTo(1_499);
+    }
+
+    @Test
+    void redriveAndDiscardLeaveTheJobsThatFailAfterTheirPlans() {
+        String queue = create("bounded", "bounded", 7);
+        String dlq = "/admin/dead-letters/dlq.queue.bounded/";
+        fail(queue, "reject", 5, new JsonObject());
+        awaitFailed(queue, 5);
+        JsonObject redrive = http.post(dlq + "redrive?dry_run=true", "{\"all\":true,\"max\":2}")
+                .json();
+        JsonObject discard =
+                http.post(dlq + "discard?dry_run=true", "{\"all\":true}").json();
+        fail(queue, "reject", 2, new JsonObject());
+        awaitFailed(queue, 7);
+
+        confirm(dlq + "redrive", redrive);
+        Await.until(
+                "the redrive ends",
+                () -> http.get(dlq + "redrive").json().getString("state").equals("done"));
+        JsonObject discarded = confirm(dlq + "discard", discard);
+
+        assertThat(redrive.getBoolean("counted_all")).isTrue();
+        assertThat(http.get(dlq + "redrive").json().getInteger("redriven"))
+                .isEqualTo(redrive.getInteger("records"))
+                .isEqualTo(2);
+        assertThat(discarded.getInteger("records")).isEqualTo(3);
+        assertThat(awaitFailed(queue, 2))
+                .extracting(job -> job.getLong("offset"))
+                .containsExactly(5L, 6L);
+    }
+
+    private static JsonObject confirm(String path, JsonObject plan) {
+        Answer answer = http.post(
+                path + "?plan_id=" + plan.getString("plan_id"),
+                JsonObject.of("all", true, "end_offsets", plan.getJsonArray("end_offsets"))
+                        .encode());
+        assertThat(answer.status()).as(answer.body()).isBetween(200, 202);
+        return answer.json();
+    }
+
+    @Test
+    void aJobIsCopiedOnlyIfItsPlanShowsThat() {
+        String queue = create("copied", "copied", 1);
+        fail(queue, "reject", 1, new JsonObject());
+        awaitFailed(queue, 1);
+        String command = "queue redrive copied --all --http " + http.uri();
+        CapturedConsole inPlace = CapturedConsole.confirmingAfter(() -> http.post("/admin/topics/copied/empty", ""));
+        CapturedConsole copying = new CapturedConsole("yes\n");
+
+        assertThat(inPlace.runner().run(command.split(" "))).isEqualTo(1);
+        Answer ofDlq = http.post(
+                "/admin/dead-letters/dlq.queue.copied/redrive",
+                "{\"records\":[{\"partition\":0,\"offset\":0}],\"in_place_only\":true}");
+        assertThat(copying.runner().run(command.split(" "))).as(copying.err()).isZero();
+
+        assertThat(inPlace.err()).contains("only be redriven as a copy").doesNotContain("every group");
+        assertThat(ofDlq.body()).contains("only be redriven as a copy");
+        assertThat(copying.err()).contains("every group");
+        assertThat(records(http.post(queue + "receive", "")))
+                .extracting(job -> job.getLong("offset"))
+                .containsExactly(1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "redrive --all"})
+    void aConfirmedCommandSparesAQueueThatIsCreatedAgain(String command) {
+        String name = "again-" + command.length();
+        String queue = "/api/v1/topics/" + name + "/queues/" + name + "/";
+        Runnable createWithFailedJob = () -> {
+            assertThat(http.send("PUT", "/admin/queues/" + name, "application/json", "{\"partitions\":1}")
+                            .status())
+                    .isEqualTo(200);
+            http.produceNumbers(name, 0, 1);
+            fail(queue, "reject", 1, new JsonObject());
+            awaitFailed(queue, 1);
+        };
+        createWithFailedJob.run();
+        CapturedConsole console = CapturedConsole.confirmingAfter(() -> {
+            assertThat(http.delete("/admin/queues/" + name).status()).isEqualTo(200);
+            createWithFailedJob.run();
+        });
+
+        int exitCode = console.runner().run(("queue " + command + " " + name + " --http " + http.uri()).split(" "));
+
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(console.err()).contains("created again");
+        assertThat(awaitFailed(queue, 1)).hasSize(1);
     }
 
     private static void trim(String topic, long offset) throws Exception {

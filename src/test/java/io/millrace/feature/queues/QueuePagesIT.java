@@ -173,7 +173,59 @@ class QueuePagesIT {
         browser.screenshot("queue");
         assertThat(browser.obstacles()).isEmpty();
         browser.press("Redrive");
+        browser.await("dialog .plan", "Nothing is copied");
+        browser.click("dialog button[type=submit]:enabled");
         browser.await(".toast", "1 job redriven");
+    }
+
+    @Test
+    void redrivesOnlyTheRecordsOfItsPlanAndCopiesOnlyAfterShowingIt() {
+        String queue = "/api/v1/topics/parcels/queues/packers";
+        http.createTopic("parcels", 1);
+        reject(queue, 0);
+        browser.open("/console/dead-letters/dlq.queue.packers");
+        browser.await(".page-head", "1 unresolved record");
+        browser.press("Redrive all");
+        browser.await("dialog .plan", "1 record will be redriven");
+        reject(queue, 1);
+        browser.click("dialog button[type=submit]:enabled");
+        browser.await(".ribbon", "Redrive complete");
+        assertThat(http.get("/admin/dead-letters/dlq.queue.packers/redrive")
+                        .json()
+                        .getInteger("redriven"))
+                .isEqualTo(1);
+        String receipt = http.post(queue + "/receive", "{}")
+                .json()
+                .getJsonArray("records")
+                .getJsonObject(0)
+                .getString("receipt");
+        http.post(queue + "/accept", JsonObject.of("receipts", List.of(receipt)).encode());
+
+        browser.open("/console/groups/packers");
+        browser.await("td", "parcels-0, offset 1");
+        browser.press("Redrive");
+        browser.await("dialog .plan", "Nothing is copied");
+        http.post("/admin/topics/parcels/empty", "");
+        browser.click("dialog button[type=submit]:enabled");
+        browser.await("dialog", "only be redriven as a copy");
+        browser.press("Cancel");
+        browser.press("Redrive");
+        browser.await("dialog .plan", "Every group that reads the topic gets the copy");
+        browser.click("dialog button[type=submit]:enabled");
+        browser.await(".toast", "1 job redriven");
+    }
+
+    private void reject(String queue, int failedBefore) {
+        http.produceNumbers("parcels", 0, 1);
+        String receipt = browser.until("no job is delivered", () -> {
+            JsonArray jobs =
+                    http.post(queue + "/receive?wait_ms=1000", "{}").json().getJsonArray("records");
+            return jobs.isEmpty() ? null : jobs.getJsonObject(0).getString("receipt");
+        });
+        http.post(queue + "/reject", JsonObject.of("receipts", List.of(receipt)).encode());
+        Await.until(
+                "the job has failed",
+                () -> http.get(queue + "/failed").json().getJsonArray("records").size() > failedBefore);
     }
 
     private void fail(List<Integer> offsets, String error) {

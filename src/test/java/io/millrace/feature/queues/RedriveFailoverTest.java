@@ -90,7 +90,13 @@ class RedriveFailoverTest {
         String redrive = "/admin/dead-letters/dlq.orders/redrive";
         try (ThreeHttpNodes nodes = new ThreeHttpNodes(home, "share.coordinator.state.topic.num.partitions", "3")) {
             write(nodes);
-            post(nodes.http(0), redrive, "{\"all\":true,\"to\":\"topic\",\"topic\":\"back\",\"rate\":20}");
+            int planned = LETTERS - 5;
+            JsonArray ends = JsonArray.of(JsonObject.of("partition", 0, "offset", planned));
+            post(
+                    nodes.http(0),
+                    redrive,
+                    JsonObject.of("all", true, "to", "topic", "topic", "back", "rate", 20, "end_offsets", ends)
+                            .encode());
             Await.until(
                     "it is under way", () -> nodes.http(0).get(redrive).json().getLong("redriven") > 0);
             int coordinator = coordinator(nodes);
@@ -108,9 +114,13 @@ class RedriveFailoverTest {
                 TopicPartition partition = new TopicPartition("back", 0);
                 reader.assign(List.of(partition));
                 reader.seekToBeginning(List.of(partition));
-                ClientSession.poll(reader, LETTERS).forEach(record -> back.add(record.value()));
+                ClientSession.poll(reader, planned).forEach(record -> back.add(record.value()));
             }
-            assertThat(back).hasSize(LETTERS);
+            assertThat(back).hasSize(planned);
+            assertThat(post(other, redrive + "?dry_run=true", "{\"all\":true}")
+                            .json()
+                            .getInteger("records"))
+                    .isEqualTo(LETTERS - planned);
         }
     }
 

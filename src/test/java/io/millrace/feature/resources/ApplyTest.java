@@ -8,8 +8,10 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.RequiresFeature;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,6 +113,33 @@ class ApplyTest {
                         .out())
                 .contains("update user guest")
                 .doesNotContain("changed");
+        assertThat(apply("root", "users: {guest: {password: {file: other}}}").err())
+                .contains("will be disconnected", "no confirmation was given");
+    }
+
+    @Test
+    void aConfirmationDoesNotCoverATopicThatIsCreatedAgain() throws IOException {
+        String longer = "topics: {again: {configs: {retention.ms: 2d}}}";
+        apply("root", longer);
+        Path file = Files.writeString(dir.resolve("shorter.yaml"), longer.replace("2d", "1d"));
+        Path original = Files.writeString(dir.resolve("longer.yaml"), longer);
+        String login = "Basic " + Base64.getEncoder().encodeToString("root:hunter2".getBytes(StandardCharsets.UTF_8));
+        CapturedConsole console = CapturedConsole.confirmingAfter(() -> {
+            node.http().send("DELETE", "/admin/topics/again", "", "", "Authorization", login);
+            run(node, "root", "apply", "-f", original.toString());
+        });
+
+        int exitCode = console.runner()
+                .run(
+                        "apply",
+                        "-f",
+                        file.toString(),
+                        "--http",
+                        "http://root:hunter2@" + node.http().uri().getAuthority());
+
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(console.err()).contains("after the plan was shown");
+        assertThat(apply("root", longer).out()).contains("No changes");
     }
 
     @Test

@@ -6,8 +6,10 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
@@ -55,6 +57,44 @@ class StartupApplyTest {
             assertThat(retentionMs(node, "own")).isEqualTo("777600000");
             assertThat(retentionMs(node, "inheriting")).isEqualTo("2592000000");
         }
+    }
+
+    @Test
+    void aRestartKeepsAPasswordThatHasBeenChanged(@TempDir Path dir) throws Exception {
+        Files.writeString(dir.resolve("secret"), "the-first-password");
+        Path file = Files.writeString(dir.resolve("resources.yaml"), "users: {shop: {password: {file: secret}}}");
+        String[] configs = {"apply", file.toString(), "http.login", "true"};
+        try (HttpNode node = HttpNode.start(dir.resolve("broker"), configs)) {
+            assertThat(node.http()
+                            .send(
+                                    "POST",
+                                    "/admin/users/shop/password",
+                                    "application/json",
+                                    "{\"password\":\"the-second-password\"}",
+                                    login("the-first-password"))
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        try (HttpNode node = HttpNode.start(dir.resolve("broker"), configs)) {
+            Await.until(
+                    "the broker reports the file",
+                    () -> node.http()
+                            .send("GET", "/admin/alerts", "", "", login("the-second-password"))
+                            .body()
+                            .contains("resources_not_applied"));
+            assertThat(node.http()
+                            .send("GET", "/admin/topics", "", "", login("the-first-password"))
+                            .status())
+                    .isEqualTo(401);
+        }
+    }
+
+    private static String[] login(String password) {
+        return new String[] {
+            "Authorization",
+            "Basic " + Base64.getEncoder().encodeToString(("shop:" + password).getBytes(StandardCharsets.UTF_8))
+        };
     }
 
     private static HttpNode start(Path dir, String resources) throws IOException {

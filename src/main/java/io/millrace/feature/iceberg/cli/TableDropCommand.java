@@ -43,7 +43,7 @@ final class TableDropCommand implements Callable<Integer> {
             lines.add("The topic still has table.enable=true, so a new table will be built from its current records.");
         }
         change.confirm(console, lines);
-        node.delete(TableCommand.path(name), DroppedTable.class);
+        node.delete(BrokerHttpClient.planned(TableCommand.path(name), plan.planId()), DroppedTable.class);
         console.printlnAndFlush("Dropped table " + name + ".");
         return ExitCode.OK;
     }

@@ -7,6 +7,7 @@ import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -96,6 +97,7 @@ public final class TableResource {
                                 table,
                                 RequiredPermissions.onTopic(Operation.DELETE),
                                 "Drops a topic's table without deleting the topic")
+                        .query(PlanId.PARAMETER)
                         .destructive(),
                 "table-drop",
                 TIMEOUT_MS,
@@ -214,8 +216,9 @@ public final class TableResource {
     }
 
     private Future<DroppedTable> drop(TopicTable table, ApiRequest request) {
-        DroppedTable dropped =
-                new DroppedTable(TableView.summary(table, lag(table)), request.dryRun(), isStillEnabled(table));
+        TableSummary summary = TableView.summary(table, lag(table));
+        String planId = PlanId.verify(request, "table " + summary.name(), table.topic(), summary.createdMs());
+        DroppedTable dropped = new DroppedTable(summary, request.dryRun(), isStillEnabled(table), planId);
         return request.dryRun()
                 ? Future.succeededFuture(dropped)
                 : tables.drop(table).map(Problems::valueOf).map(gone -> dropped);

@@ -63,6 +63,19 @@ final class LinkClient {
         return node.get(path(link), LinkStatus.class);
     }
 
+    /** Returns the source of a link, and its mirror topics that match the patterns. */
+    List<Object> identities(String link, List<String> patterns) throws InterruptedException {
+        LinkStatus status = describe(link);
+        NamePatterns wanted = new NamePatterns(patterns);
+        return List.of(
+                status.settings().source(),
+                status.topics().stream()
+                        .filter(topic -> topic.isMirroring() && wanted.matches(topic.topic()))
+                        .map(topic -> topic.topic())
+                        .sorted()
+                        .toList());
+    }
+
     /** Like {@link #describe}, for polling: retries if the broker is temporarily busy. */
     LinkStatus describeWithRetry(String link) throws InterruptedException {
         for (int left = MAX_ATTEMPTS; ; left--) {

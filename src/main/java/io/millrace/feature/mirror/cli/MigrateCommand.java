@@ -15,10 +15,12 @@ import io.millrace.feature.mirror.http.LinkStatus;
 import io.millrace.feature.mirror.http.LinkStatus.Topic;
 import io.millrace.feature.mirror.http.NewLink;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +83,7 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         if (Stream.of(cutOver, undo, verify).filter(given -> given).count() > 1) {
             throw CommandFailure.usage("--cut-over, --undo and --verify are mutually exclusive.");
         }
@@ -162,7 +164,7 @@ public final class MigrateCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private int undo(LinkClient linkClient) throws InterruptedException, IOException {
+    private int undo(LinkClient linkClient) throws InterruptedException, ExecutionException, IOException {
         LinkStatus link = linkClient.describe(LINK);
         if (link.promotedTopics() > 0) {
             throw CommandFailure.failed("The migration cannot be undone after the cut-over: "
@@ -174,12 +176,20 @@ public final class MigrateCommand implements Callable<Integer> {
                 .filter(Topic::isMirroring)
                 .map(Topic::topic)
                 .toList();
+        List<String> deletions = new ArrayList<>();
+        for (String topic : copies) {
+            String path = "/admin/topics/" + BrokerHttpClient.urlEncode(topic);
+            deletions.add(path + "?id="
+                    + BrokerHttpClient.urlEncode(options.httpClient().get(path).getString("id")));
+        }
         change.confirm(
                 console,
                 List.of(DisplayFormat.count(copies.size(), "mirror topic")
-                        + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)));
-        for (String topic : copies) {
-            options.httpClient().delete("/admin/topics/" + BrokerHttpClient.urlEncode(topic));
+                        + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)),
+                "the mirror topics",
+                () -> linkClient.identities(LINK, List.of("*")));
+        for (String deletion : deletions) {
+            options.httpClient().delete(deletion);
         }
         linkClient.delete(LINK, false);
         console.printErr("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"

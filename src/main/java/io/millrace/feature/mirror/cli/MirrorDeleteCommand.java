@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -36,7 +37,7 @@ final class MirrorDeleteCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         LinkStatus link = linkClient.describe(linkClient.name(Optional.of(name)));
         linkClient.delete(name, true);
@@ -44,7 +45,7 @@ final class MirrorDeleteCommand implements Callable<Integer> {
         plan.add("The address and credentials of " + link.settings().source() + " will be deleted. "
                 + DisplayFormat.count(link.promotedTopics(), "promoted topic") + " will be kept.");
         plan.add("The source will no longer be checked for records that were written after the cut-over.");
-        change.confirm(console, plan);
+        change.confirm(console, plan, "link " + name, () -> linkClient.identities(name, List.of("*")));
         linkClient.delete(name, false);
         console.printErr("Deleted link " + name + ". Its topics were kept.");
         return ExitCode.OK;

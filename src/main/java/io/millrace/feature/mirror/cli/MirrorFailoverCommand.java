@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -52,12 +53,16 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         List<String> topics = copies.topics();
         Set<Check> skipped = checks.skipped();
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(copies.link());
-        change.confirm(console, plan(linkClient.describe(link), topics));
+        change.confirm(
+                console,
+                plan(linkClient.describe(link), topics),
+                "the topics of link " + link,
+                () -> linkClient.identities(link, topics));
         PromotedTopics done = linkClient.expect(
                 linkClient.promote(link, new PromotedTopics.Request(topics, true, Verification.labels(skipped), null)));
         List<String> promoted = done.promoted();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -53,7 +54,7 @@ final class MirrorReverseCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         NewLink link = source.link(name, true);
         SourcePlan found = SourcePlan.of(linkClient.plan(link));
@@ -68,7 +69,11 @@ final class MirrorReverseCommand implements Callable<Integer> {
         plan.add("Topic configs, group configs and committed offsets will be replaced with those of the new"
                 + " source.");
         Set<Check> skipped = checks.skipped();
-        change.confirm(console, plan);
+        change.confirm(
+                console,
+                plan,
+                "the records to truncate",
+                () -> SourcePlan.of(linkClient.plan(link)).describeTruncation());
         linkClient.create(link);
         new MigrationTable(console, clock, linkClient, name).awaitVerified(skipped);
         console.printErr(

@@ -47,7 +47,7 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
             latest = http.node().post(path, remaining, DiscardResult.class);
             count += latest.records();
         } while (execute.enabled() && !latest.complete());
-        json.print(console, new DiscardResult(!execute.enabled(), count, latest.complete()), this::print);
+        json.print(console, new DiscardResult(!execute.enabled(), count, latest.complete(), null, null), this::print);
         return ExitCode.OK;
     }
 

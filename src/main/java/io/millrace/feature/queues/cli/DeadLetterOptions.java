@@ -61,7 +61,8 @@ final class DeadLetterOptions {
                 filter.orElse(null),
                 all,
                 again || isExplicit(),
-                max.map(limit -> limit - processed).orElse(null));
+                max.map(limit -> limit - processed).orElse(null),
+                null);
     }
 
     private static DlqOffset parse(String record) {

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.cli;
 
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExecuteOption;
@@ -66,7 +67,8 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
                 selection.toRequest(again, 0),
                 target.isPresent() ? "topic" : to.orElse(null),
                 target.orElse(null),
-                rate.orElse(null));
+                rate.orElse(null),
+                false);
         String path = HttpOption.path(selection.topic(), "/redrive");
         RedrivePlan plan = http.node().post(path + "?dry_run=true", request, RedrivePlan.class);
         List<String> failures = Objects.requireNonNullElse(plan.failures(), List.of());
@@ -88,7 +90,10 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         print(plan);
-        return selection.isExplicit() ? redriveNow(path, request) : startTask(path, request);
+        String planned = BrokerHttpClient.planned(path, plan.planId());
+        return selection.isExplicit()
+                ? redriveNow(planned, request.limitedTo(plan))
+                : startTask(planned, request.limitedTo(plan));
     }
 
     private int redriveNow(String path, RedriveRequest request) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.cli;
 
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -7,6 +8,7 @@ import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.queues.http.admin.QueuePlan;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +39,8 @@ final class QueueDeleteCommand implements Callable<Integer> {
     @Option(names = "--keep-topic", description = "Keep the topic and its records in any case.")
     private boolean keepTopic;
 
+    private @Nullable String planId;
+
     QueueDeleteCommand(Console console) {
         this.console = console;
     }
@@ -50,8 +54,12 @@ final class QueueDeleteCommand implements Callable<Integer> {
     /** A topic that the plan keeps stays, even if its other readers are gone by the time the user confirms. */
     private QueuePlan send(boolean dryRun) throws InterruptedException {
         QueuePlan plan = http.httpClient()
-                .delete(QueueCommand.path(name) + "?keep_topic=" + keepTopic + "&dry_run=" + dryRun, QueuePlan.class);
+                .delete(
+                        BrokerHttpClient.planned(
+                                QueueCommand.path(name) + "?keep_topic=" + keepTopic + "&dry_run=" + dryRun, planId),
+                        QueuePlan.class);
         keepTopic = !plan.deletedTopics().contains(name);
+        planId = plan.planId();
         return plan;
     }
 }

@@ -8,7 +8,6 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,12 +28,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "redrive",
         description =
-                "Return failed jobs to their queue, with all their attempts. With --all, it prompts for confirmation.")
+                "Return failed jobs to their queue, with all their attempts. Prompts for confirmation with --all, or if other groups would get a copy of a job.")
 final class QueueRedriveCommand implements Callable<Integer> {
     /** Longer than the broker searches a DLQ for one request. */
     static final Duration SCAN_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final int MAX_PER_REQUEST = 500;
     private static final int MAX_PER_RUN = 1_000_000;
     private static final Pattern POSITION = Pattern.compile("[0-9]+:[0-9]+");
 
@@ -79,23 +77,20 @@ final class QueueRedriveCommand implements Callable<Integer> {
         BrokerHttpClient broker = http.httpClient().withTimeout(SCAN_TIMEOUT);
         String path = queue.path(broker);
         List<String> chosen = all ? findAll(broker, path) : findChosen(broker, path);
-        String plan = "Redrive " + DisplayFormat.count(chosen.size(), "failed job") + " to queue " + queue.name() + ".";
+        JobRedrive redrive = new JobRedrive(broker, path, failures);
+        redrive.plan(chosen);
+        List<String> plan = new ArrayList<>(List.of(
+                "Redrive " + DisplayFormat.count(redrive.jobs(), "failed job") + " to queue " + queue.name() + "."));
+        redrive.copyWarning().ifPresent(plan::add);
         if (change.dryRun()) {
-            return report(new Result(true, chosen.size(), failures), plan + " Nothing was changed.");
+            return report(new Result(true, redrive.jobs(), failures), String.join(" ", plan) + " Nothing was changed.");
         }
-        if (all && !chosen.isEmpty()) {
-            change.confirm(console, List.of(plan));
+        if (redrive.jobs() > 0 && (all || redrive.affectsOtherGroups())) {
+            change.confirm(console, plan);
+        } else {
+            redrive.copyWarning().ifPresent(console::printErr);
         }
-        long redriven = 0;
-        for (int from = 0; from < chosen.size(); from += MAX_PER_REQUEST) {
-            JsonArray batch = new JsonArray(chosen.subList(from, Math.min(chosen.size(), from + MAX_PER_REQUEST)));
-            JsonObject result = broker.post(path + "/redrive", JsonObject.of("ids", batch));
-            redriven += result.getLong("redriven");
-            result.getJsonArray("failures").forEach(failure -> failures.add(String.valueOf(failure)));
-            if (!result.getBoolean("complete")) {
-                failures.add("The redrive is incomplete. Repeat the command for the remaining jobs.");
-            }
-        }
+        long redriven = redrive.execute();
         return report(new Result(false, redriven, failures), "Redrove " + DisplayFormat.count(redriven, "job") + ".");
     }
 

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Option;
         name = "apply",
         description = {
             "Create and update the topics, configs, users, ACLs, quotas and schemas of a YAML file.",
-            "Shows the plan first, and prompts for confirmation if a change deletes anything.",
+            "Shows the plan first, and prompts for confirmation if a change deletes anything or replaces a password.",
             "  millrace apply -f resources.yaml"
         })
 public final class ApplyCommand implements Callable<Integer> {
@@ -86,9 +88,8 @@ public final class ApplyCommand implements Callable<Integer> {
             json.print(console, plan, result -> console.printErr("Nothing was changed, because of --dry-run."));
             return ExitCode.OK;
         }
-        confirm(changes);
-        ApplyRequest confirmed =
-                request.confirming(changes.stream().map(PlannedChange::id).toList());
+        confirm(changes, request);
+        ApplyRequest confirmed = request.confirming(List.copyOf(ids(changes)));
         if (submit("", confirmed, changes.size()).state().equals("unconfirmed")) {
             throw CommandFailure.failed("The cluster changed after the plan was shown, and the new plan needs"
                     + " confirmation. " + progress() + " Run the command again.");
@@ -188,7 +189,7 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     /** Repeats the distinct warnings next to the prompt, because a long plan scrolls out of view. */
-    private void confirm(List<PlannedChange> changes) throws IOException {
+    private void confirm(List<PlannedChange> changes, ApplyRequest request) throws IOException, InterruptedException {
         List<PlannedChange> dangerous =
                 changes.stream().filter(PlannedChange::needsConfirmation).toList();
         if (dangerous.isEmpty()) {
@@ -201,5 +202,14 @@ public final class ApplyCommand implements Callable<Integer> {
                 .distinct()
                 .forEach(warning -> summary.add("  " + warning));
         change.confirm(console, summary);
+        if (change.prompts()
+                && !ids(changes)
+                        .containsAll(ids(submit("?dry_run=true", request, 0).changes()))) {
+            throw ChangeOptions.outdated("the cluster");
+        }
+    }
+
+    private static Set<String> ids(List<PlannedChange> changes) {
+        return changes.stream().map(PlannedChange::id).collect(Collectors.toSet());
     }
 }

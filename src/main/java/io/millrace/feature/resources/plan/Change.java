@@ -2,7 +2,6 @@ package io.millrace.feature.resources.plan;
 
 import io.millrace.common.text.OneLine;
 import io.millrace.http.RoutePermission;
-import io.millrace.metadata.controller.TopicSelector;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
  * @param detail what changes; never contains a secret
  * @param warnings what the change destroys; a change with warnings must be confirmed
  * @param permission what the caller needs for it
+ * @param instance distinguishes the target from an earlier or later one with its name; empty if there is nothing to distinguish
  */
 public record Change(
         Target target,
@@ -23,7 +23,8 @@ public record Change(
         String detail,
         List<String> warnings,
         RoutePermission permission,
-        Action action) {
+        Action action,
+        String instance) {
     private static final int ID_BYTES = 8;
 
     /** The type of a change. */
@@ -37,9 +38,24 @@ public record Change(
         this(target, line, verb, detail, List.of(), permission, action);
     }
 
+    Change(
+            Target target,
+            int line,
+            Verb verb,
+            String detail,
+            List<String> warnings,
+            RoutePermission permission,
+            Action action) {
+        this(target, line, verb, detail, warnings, permission, action, "");
+    }
+
+    Change about(String identity) {
+        return new Change(target, line, verb, detail, warnings, permission, action, identity);
+    }
+
     Change withWarnings(List<String> more) {
         List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
-        return new Change(target, line, verb, detail, all, permission, action);
+        return new Change(target, line, verb, detail, all, permission, action, instance);
     }
 
     public boolean needsConfirmation() {
@@ -52,12 +68,8 @@ public record Change(
                 verb.name().toLowerCase(Locale.ROOT) + " " + target + (detail.isEmpty() ? "" : ": " + detail));
     }
 
-    /** Identifies the change across plans. Deleting a topic that was since recreated is a different change. */
+    /** Identifies the change across plans. It is a different change once its target has been created again. */
     public String id() {
-        String instance =
-                action instanceof Action.Metadata<?> metadata && metadata.command() instanceof TopicSelector topic
-                        ? topic.toString()
-                        : "";
         return HexFormat.of().formatHex(PasswordChecks.sha256(text() + instance), 0, ID_BYTES);
     }
 }

@@ -92,7 +92,12 @@ final class Draft {
 
     void add(Change change) {
         if (admits(change.target(), change.line(), change.permission())) {
-            changes.add(change);
+            changes.add(
+                    change.target().type().equals(Target.TOPIC) && change.needsConfirmation()
+                            ? image.topic(change.target().name())
+                                    .map(topic -> change.about(topic.id().toString()))
+                                    .orElse(change)
+                            : change);
         }
     }
 

@@ -192,13 +192,14 @@ final class QueuePlanner {
         deletion.topics().forEach(draft::spare);
         boolean keepTopic = !deletion.topics().contains(name);
         draft.add(new Change(
-                target(name),
-                0,
-                Verb.DELETE,
-                keepTopic ? "its topic is kept" : "with its topic",
-                deletion.changes(),
-                RoutePermission.onGroup(Operation.DELETE, name),
-                new Action.Call(() -> attempt(() -> registry.delete(name, keepTopic, caller, false)))));
+                        target(name),
+                        0,
+                        Verb.DELETE,
+                        keepTopic ? "its topic is kept" : "with its topic",
+                        deletion.changes(),
+                        RoutePermission.onGroup(Operation.DELETE, name),
+                        new Action.Call(() -> attempt(() -> registry.delete(name, keepTopic, caller, false))))
+                .about(deletion.planId()));
     }
 
     private <T> Outcome<T> attempt(Supplier<Future<T>> call) {

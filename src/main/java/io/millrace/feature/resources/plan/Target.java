@@ -7,6 +7,7 @@ package io.millrace.feature.resources.plan;
  * @param part the part of the resource that can fail on its own; normally empty
  */
 public record Target(String type, String name, String part) {
+    public static final String TOPIC = "topic";
     public static final String USER = "user";
     public static final String ACL = "acl";
 

@@ -36,7 +36,7 @@ final class TopicPlanner {
     }
 
     static Target target(String topic) {
-        return new Target("topic", topic);
+        return new Target(Target.TOPIC, topic);
     }
 
     void createAndGrow() {
@@ -91,7 +91,7 @@ final class TopicPlanner {
     }
 
     private void compareCounts(Topic topic, TopicRegistration current) {
-        Target target = new Target("topic", topic.name(), "partitions");
+        Target target = new Target(Target.TOPIC, topic.name(), "partitions");
         int present = current.partitions().size();
         int wanted = topic.partitions().orElse(present);
         if (wanted < present) {
@@ -117,7 +117,7 @@ final class TopicPlanner {
         topic.replicationFactor()
                 .filter(other -> other != factor)
                 .ifPresent(other -> draft.error(new PlanError(
-                        new Target("topic", topic.name(), "replicas"),
+                        new Target(Target.TOPIC, topic.name(), "replicas"),
                         topic.line(),
                         ("The topic has replication factor %s, not %s. Change it with 'millrace topic replicate',"
                                         + " or set replicationFactor to %s.")

@@ -87,12 +87,17 @@ final class UserPlanner {
     private void setPassword(User user, Secret password, boolean isNew) {
         add(
                 new Change(
-                        target(user.name()),
-                        user.line(),
-                        isNew ? Verb.CREATE : Verb.UPDATE,
-                        isNew ? "" : "new password",
-                        ALTER,
-                        alter(user.name(), () -> UserService.passwordChanges(user.name(), password))),
+                                target(user.name()),
+                                user.line(),
+                                isNew ? Verb.CREATE : Verb.UPDATE,
+                                isNew ? "" : "new password",
+                                ALTER,
+                                alter(user.name(), () -> UserService.passwordChanges(user.name(), password)))
+                        .withWarnings(
+                                isNew
+                                        ? List.of()
+                                        : List.of(
+                                                "The current password will stop working, and the clients that use it will be disconnected.")),
                 isNew ? List.of() : List.of("This is your own user. Your current password will stop working."));
     }
 
@@ -105,7 +110,9 @@ final class UserPlanner {
                 List.of("This is your own user. You will be locked out. To keep it, list it under users."));
     }
 
-    private void add(Change change, List<String> warningsIfOwn) {
+    private void add(Change planned, List<String> warningsIfOwn) {
+        Change change = planned.about(
+                ScramCredential.identityOf(current.of(planned.target().name())));
         if (draft.request()
                 .caller()
                 .principal()

@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
+import io.millrace.http.PlanId;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import java.util.List;
@@ -63,7 +64,10 @@ public final class ScheduleJson {
     }
 
     /** The records that a request has canceled, or would cancel. */
-    public record ScheduleCancellation(boolean dryRun, List<Canceled> canceled) {
+    public record ScheduleCancellation(
+            boolean dryRun,
+            List<Canceled> canceled,
+            @Doc(PlanId.FIELD) String planId) {
         /** One of the records. */
         public record Canceled(int partition, long offset, long dueMs) {}
     }

@@ -16,6 +16,7 @@ import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -80,6 +81,7 @@ public final class ScheduleResource {
                 .handleRaw(this::records);
         routes.delete("/admin/schedules/{topic}", onTopic(WRITE), "Cancels the pending record that has an ID")
                 .query(id)
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .returns(ScheduleCancellation.class)
                 .handleRaw(this::cancelId);
@@ -87,6 +89,7 @@ public final class ScheduleResource {
                         "/admin/schedules/{topic}/{partition}/{offset}",
                         onTopic(WRITE),
                         "Cancels the pending record at an offset")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .returns(ScheduleCancellation.class)
                 .handleRaw(this::cancelOffset);
@@ -186,6 +189,7 @@ public final class ScheduleResource {
 
     private Future<ApiReply> cancel(
             TopicRegistration topic, List<PartitionRegistration> partitions, ApiRequest request, String place) {
+        String planId = PlanId.verify(request, topic);
         String handler = request.dryRun() ? LeaderRequests.CANCEL_DRY_RUN : LeaderRequests.CANCEL;
         return fromLeaders(topic, partitions, handler, request, replies -> {
             List<Canceled> records = replies.stream()
@@ -196,7 +200,7 @@ public final class ScheduleResource {
                         ProblemCode.SCHEDULED_RECORD_NOT_FOUND,
                         "No record is pending " + place + ". It may have been delivered, canceled or replaced.");
             }
-            return ApiReply.ok(new ScheduleCancellation(request.dryRun(), records));
+            return ApiReply.ok(new ScheduleCancellation(request.dryRun(), records, planId));
         });
     }
 

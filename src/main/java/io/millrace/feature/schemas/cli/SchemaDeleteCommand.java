@@ -8,9 +8,12 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,7 +53,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    public Integer call() throws InterruptedException, ExecutionException, IOException {
         List<Integer> seen = registry.versions(subject, false);
         List<Integer> all = registry.versions(subject, true);
         List<Integer> concerned = (permanent ? all : seen)
@@ -71,7 +74,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                 && registry.client().send("GET", "/admin/cluster", "").isOk()) {
             delete(path + "?dry_run=true&permanent=" + !active);
         }
-        change.confirm(console, plan(concerned));
+        change.confirm(console, plan(concerned), "subject " + subject, this::schemaIds);
         if (active) {
             delete(path);
         }
@@ -80,6 +83,21 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         }
         console.printlnAndFlush("Deleted " + DisplayFormat.count(concerned.size(), "version") + " of " + subject + ".");
         return ExitCode.OK;
+    }
+
+    /** Returns the schema ID of each version that the command selects. A subject that is created again repeats its version numbers. */
+    private Map<Integer, Integer> schemaIds() throws InterruptedException {
+        Map<Integer, Integer> ids = new HashMap<>();
+        for (int number : registry.versions(subject, permanent)) {
+            if (version.orElse(number) == number) {
+                ids.put(
+                        number,
+                        registry.client()
+                                .get(Registry.path(subject) + "/versions/" + number + "?deleted=true")
+                                .getInteger("id"));
+            }
+        }
+        return ids;
     }
 
     private void delete(String path) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.http.admin;
 
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.spec.Param;
@@ -39,7 +40,7 @@ public record QueueAdminResource(QueueService queues) {
                                 request.pathParameter("queue"), body, request.permissions(), request.dryRun()));
         routes.delete(PATH, onGroup(Operation.DELETE), "Deletes a queue with its jobs, failed jobs and configs")
                 .description("The topic is kept if it was not created for the queue, or if anything else reads it.")
-                .query(Param.flag("keep_topic", "Whether to keep the queue's topic in any case"))
+                .query(Param.flag("keep_topic", "Whether to keep the queue's topic in any case"), PlanId.PARAMETER)
                 .destructive()
                 .handle(QueuePlan.class, this::delete);
     }
@@ -52,8 +53,18 @@ public record QueueAdminResource(QueueService queues) {
         String name = request.pathParameter("queue");
         return queues.unfinishedJobs(name, request.permissions())
                 .compose(notes -> queues.delete(
-                                name, request.queryFlag("keep_topic"), request.permissions(), request.dryRun())
+                                name,
+                                request.queryFlag("keep_topic"),
+                                request.permissions(),
+                                request.dryRun(),
+                                topics -> PlanId.verify(request, "queue " + name + " or one of its topics", topics))
                         .map(deletion -> new QueuePlan(
-                                request.dryRun(), name, deletion.changes(), notes, deletion.topics(), true)));
+                                request.dryRun(),
+                                name,
+                                deletion.changes(),
+                                notes,
+                                deletion.topics(),
+                                true,
+                                deletion.planId())));
     }
 }

@@ -76,7 +76,7 @@ final class QueueCreation {
         } else if (createsGroup) {
             changes.add("Subscribe share group " + name + " to the topic.");
         }
-        QueuePlan plan = new QueuePlan(dryRun, name, changes, notes, List.of(), exists && !alterations.isEmpty());
+        QueuePlan plan = new QueuePlan(dryRun, name, changes, notes, List.of(), exists && !alterations.isEmpty(), null);
         return submit(http.services(), true)
                 .compose(valid -> dryRun
                         ? Future.succeededFuture()

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +65,8 @@ final class QueueDeletion {
         this.caller = caller;
     }
 
-    Future<Deletion> run(boolean keepTopic, boolean dryRun) {
+    /** @param identify returns the plan ID for the identities of the affected topics, or rejects them */
+    Future<Deletion> run(boolean keepTopic, boolean dryRun, Function<List<Object>, String> identify) {
         caller.require(RoutePermission.onGroup(Operation.DELETE, name));
         Optional<TopicRegistration> own = image.topic(name).filter(QueueConfigs::isOwnTopic);
         Map<String, String> stored = QueueConfigs.storedIn(image, name);
@@ -96,7 +98,13 @@ final class QueueDeletion {
             planGroup(stored);
             planFailedJobs(stored, topics.isEmpty() ? Set.of(name) : topics);
             Deletion plan = new Deletion(
-                    changes, deleted.stream().map(TopicRegistration::name).toList());
+                    changes,
+                    deleted.stream().map(TopicRegistration::name).toList(),
+                    identify.apply(List.of(
+                            topics.stream()
+                                    .map(topic -> image.topic(topic).map(TopicRegistration::id))
+                                    .toList(),
+                            deleted.stream().map(TopicRegistration::id).toList())));
             return validate()
                     .compose(valid -> dryRun ? Future.succeededFuture() : execute(deletesTopic))
                     .map(plan);

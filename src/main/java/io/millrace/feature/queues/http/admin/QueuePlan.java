@@ -1,7 +1,10 @@
 package io.millrace.feature.queues.http.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.http.PlanId;
 import io.millrace.http.json.Doc;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the creation or deletion of a queue does. Immutable. */
 public record QueuePlan(
@@ -13,4 +16,7 @@ public record QueuePlan(
 
         @Doc("What already exists, and affects the queue") List<String> notes,
         @Doc("The topics that are deleted") List<String> deletedTopics,
-        @Doc("Whether the changes affect an existing queue") boolean needsConfirmation) {}
+        @Doc("Whether the changes affect an existing queue") boolean needsConfirmation,
+
+        @Doc(PlanId.FIELD) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        String planId) {}

@@ -10,6 +10,7 @@ import io.millrace.feature.queues.http.queue.QueueCountsResource;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -83,10 +85,19 @@ public final class QueueService implements QueueRegistry {
     @Override
     public Future<QueueRegistry.Deletion> delete(
             String name, boolean keepTopic, CallerPermissions caller, boolean dryRun) {
+        return delete(name, keepTopic, caller, dryRun, PlanId::of);
+    }
+
+    Future<QueueRegistry.Deletion> delete(
+            String name,
+            boolean keepTopic,
+            CallerPermissions caller,
+            boolean dryRun,
+            Function<List<Object>, String> identify) {
         return groups.find(name)
                 .compose(group -> latestImage()
-                        .compose(image ->
-                                new QueueDeletion(http, configs, groups, image, group, caller).run(keepTopic, dryRun)));
+                        .compose(image -> new QueueDeletion(http, configs, groups, image, group, caller)
+                                .run(keepTopic, dryRun, identify)));
     }
 
     /** Returns a sentence for each topic of a queue in which a deletion would abandon jobs. */

@@ -20,6 +20,7 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -105,8 +106,7 @@ final class DeadLetterResource {
 
     void addTo(RouteTable.Builder routes) {
         String topic = "/admin/dead-letters/{topic}";
-        forwarded.register(
-                REDRIVE_IN_PLACE, (chosen, caller) -> redriveChosen(chosen, RedriveDestination.Kind.IN_PLACE));
+        forwarded.register(REDRIVE_IN_PLACE, (chosen, caller) -> redriveChosen(chosen, false));
         ApiHandler onDisconnect = owned("letters-left", scans::onDisconnect);
         ApiHandler status = owned("letter-redrive-state", request -> statusReply(tasks.latest(topicOf(request))));
         ApiHandler cancel = owned("letter-redrive-cancel", request -> statusReply(tasks.cancel(topicOf(request))));
@@ -114,6 +114,7 @@ final class DeadLetterResource {
                         topic + "/redrive",
                         onTopic(ALTER).and(onCluster(ALTER)),
                         "Redrives DLQ records to their group, their source topic or another topic")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .onUndelivered(onDisconnect)
                 .accepts(RedriveRequest.class)
@@ -132,6 +133,7 @@ final class DeadLetterResource {
                         ? status.handle(request).map(DeadLetterResource::asDryRun)
                         : cancel.handle(request));
         routes.post(topic + "/discard", onTopic(ALTER), "Marks DLQ records as resolved without redriving them")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .onUndelivered(onDisconnect)
                 .via(handler -> owned("letter-discard", handler))
@@ -163,18 +165,19 @@ final class DeadLetterResource {
                                 .toList()));
     }
 
-    private Future<RedriveResult> redriveChosen(ChosenRedrive chosen, RedriveDestination.Kind kind) {
+    private Future<RedriveResult> redriveChosen(ChosenRedrive chosen, boolean mayCopy) {
         return tasks.onOwner(() -> scans.reserve(() -> redriveNow(
                 topics.find(chosen.topic()),
                 DeadLetterSelection.of(chosen.selection()),
                 RecordFilter.allOf(List.of()),
-                new RedriveDestination(kind, ""))));
+                RedriveDestination.automatic(mayCopy))));
     }
 
     private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
-        ChosenRedrive chosen = new ChosenRedrive(topic.name(), new DlqSelection(records, null, false, null, null));
+        ChosenRedrive chosen =
+                new ChosenRedrive(topic.name(), new DlqSelection(records, null, false, null, null, null));
         return owner().compose(owner -> mayCopy && owner == forwarded.nodeId()
-                        ? redriveChosen(chosen, RedriveDestination.Kind.AUTO)
+                        ? redriveChosen(chosen, true)
                         : forwarded.call(owner, mayCopy ? REDRIVE_CHOSEN : REDRIVE_IN_PLACE, chosen, TIMEOUT_MS))
                 .recover(failure -> failure instanceof RequestRejectedException rejected
                                 && rejected.problem().code() == ProblemCode.ILLEGAL_STATE
@@ -202,14 +205,19 @@ final class DeadLetterResource {
         TopicRegistration topic = topicOf(request);
         RedriveRequest body = request.bodyAs(RedriveRequest.class);
         DeadLetterSelection selection = DeadLetterSelection.of(body.selection());
-        RedriveDestination to = RedriveDestination.of(body.to(), body.topic());
+        RedriveDestination to = RedriveDestination.of(body.to(), body.topic(), !body.inPlaceOnly());
         int rate = Objects.requireNonNullElse(body.rate(), DEFAULT_RATE);
-        if (to.kind() == RedriveDestination.Kind.TOPIC) {
-            topics.requireExisting(to.topic());
-        }
+        String planId = to.kind() == RedriveDestination.Kind.TOPIC
+                ? PlanId.verify(
+                        request,
+                        "topic " + topic.name() + " or " + to.topic(),
+                        topic.id(),
+                        topics.requireExisting(to.topic()).id())
+                : PlanId.verify(request, topic);
         return vertx.executeBlocking(selection::compiled).compose(filter -> {
             if (request.dryRun()) {
-                return plan(newScan(topic, selection, filter, caller), to).map(ApiReply::ok);
+                return plan(newScan(topic, selection, filter, caller), to, planId)
+                        .map(ApiReply::ok);
             }
             return selection.isChosen()
                     ? redriveNow(topic, selection, filter, to).map(ApiReply::ok)
@@ -261,7 +269,7 @@ final class DeadLetterResource {
     }
 
     /** Returns the record count per destination, and the groups that consume there. */
-    private Future<RedrivePlan> plan(DeadLetterScan newScan, RedriveDestination to) {
+    private Future<RedrivePlan> plan(DeadLetterScan newScan, RedriveDestination to, String planId) {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
         long[] count = {0};
@@ -277,9 +285,17 @@ final class DeadLetterResource {
                     count[0] += routes.inPlace().size() + routes.copies().size();
                     return count[0] < MAX_COUNTED;
                 }))
-                .compose(complete -> topics.readers(new TreeSet<>(copies.keySet()))
+                .compose(scanned -> newScan.endOffsets())
+                .compose(ends -> topics.readers(new TreeSet<>(copies.keySet()))
                         .map(readers -> new RedrivePlan(
-                                true, count[0], complete, inPlace(groups), copies(copies, readers), failures)));
+                                true,
+                                count[0],
+                                newScan.isExhausted(),
+                                inPlace(groups),
+                                copies(copies, readers),
+                                failures,
+                                ends,
+                                planId)));
     }
 
     private static List<RedrivePlan.InPlace> inPlace(Map<String, Long> byGroup) {
@@ -316,12 +332,21 @@ final class DeadLetterResource {
         boolean dryRun = request.dryRun();
         DeadLetterSelection selection = DeadLetterSelection.of(body);
         long[] count = {0};
+        String planId = PlanId.verify(request, topic);
         return vertx.executeBlocking(selection::compiled)
-                .compose(filter -> newScan(topic, selection, filter, caller).run(found -> {
-                    Future<Integer> discarded =
-                            dryRun ? Future.succeededFuture(found.deadLetters().size()) : tasks.discard(topic, found);
-                    return discarded.map(records -> count[0] += records).map(true);
-                }))
-                .map(complete -> new DiscardResult(dryRun, count[0], complete || count[0] >= selection.max()));
+                .map(filter -> newScan(topic, selection, filter, caller))
+                .compose(scan -> scan.run(found -> {
+                            Future<Integer> discarded = dryRun
+                                    ? Future.succeededFuture(found.deadLetters().size())
+                                    : tasks.discard(topic, found);
+                            return discarded.map(records -> count[0] += records).map(true);
+                        })
+                        .compose(complete -> (dryRun ? scan.endOffsets() : Future.<List<DlqOffset>>succeededFuture())
+                                .map(ends -> new DiscardResult(
+                                        dryRun,
+                                        count[0],
+                                        complete || count[0] >= selection.max(),
+                                        ends,
+                                        dryRun ? planId : null))));
     }
 }

@@ -112,7 +112,8 @@ public final class DeadLetterRoutes {
                 reads,
                 ledger,
                 deadLetterScanRequests,
-                new QueueRedrives(ports, reads, ledger, deadLetterScanRequests, tasks, resource));
+                new QueueRedrives(ports, reads, ledger, deadLetterScanRequests, tasks, resource),
+                topics);
     }
 
     public void addTo(RouteTable.Builder routes) {

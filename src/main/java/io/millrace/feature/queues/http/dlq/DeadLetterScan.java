@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.feature.queues.http.model.DlqOffset;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.decoding.PayloadDecoder;
@@ -8,9 +9,12 @@ import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,9 @@ final class DeadLetterScan {
     private @Nullable Bounds bounds;
 
     private boolean complete;
+
+    /** By partition, the offset after the last delivered record. */
+    private final Map<Integer, Long> deliveredEnds = new TreeMap<>();
 
     /** A partition's offset range and resolved records. */
     private record Bounds(DeadLetterReader.Span span, ResolvedDeadLetters resolved) {}
@@ -144,6 +151,23 @@ final class DeadLetterScan {
         return AsyncLoop.whileTrue(() -> step(take)).map(over -> complete);
     }
 
+    /** Returns whether the scan has delivered all that its selection allows. */
+    boolean isExhausted() {
+        return complete || left <= 0;
+    }
+
+    /** Returns the offsets that limit a later scan to this one's records, and to those that it has stopped short of. */
+    Future<List<DlqOffset>> endOffsets() {
+        Map<Integer, Long> ends = new TreeMap<>(deliveredEnds);
+        List<Integer> unread = isExhausted()
+                ? List.of()
+                : IntStream.range(partition, topic.partitions().size()).boxed().toList();
+        return AsyncLoop.forEach(unread, index -> reads.span(topic, index).map(span -> ends.put(index, span.end())))
+                .map(done -> ends.entrySet().stream()
+                        .map(end -> new DlqOffset(end.getKey(), end.getValue()))
+                        .toList());
+    }
+
     /** Call before continuing after a leader change, because an unclean election can lower the end offset. */
     void reloadBounds() {
         bounds = null;
@@ -219,6 +243,9 @@ final class DeadLetterScan {
             Bounds known, Gathered page, boolean hasLargeRecord, Function<Page, Future<Boolean>> take) {
         left -= page.deadLetters.size();
         offset = page.next;
+        if (!page.deadLetters.isEmpty()) {
+            deliveredEnds.put(partition, page.deadLetters.getLast().offset() + 1);
+        }
         return page.deadLetters.isEmpty()
                 ? Future.succeededFuture(true)
                 : take.apply(new Page(

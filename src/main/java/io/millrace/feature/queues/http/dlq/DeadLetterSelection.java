@@ -12,8 +12,10 @@ import io.millrace.http.records.FilterExpressions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A selection of records in a DLQ topic. Immutable.
@@ -22,14 +24,24 @@ import java.util.TreeSet;
  * @param filter a CEL expression, or empty for none
  * @param again whether to include records that were already redriven {@link #MAX_REDRIVES} times
  * @param max the maximum number of records
+ * @param endOffsets by partition, where the records of a plan end; a partition without an entry has none
  */
-record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, boolean again, long max) {
+record DeadLetterSelection(
+        Map<Integer, TreeSet<Long>> chosen,
+        String filter,
+        boolean again,
+        long max,
+        Optional<Map<Integer, Long>> endOffsets) {
     /** A record that has returned to the DLQ this many times is likely to return again. */
     static final int MAX_REDRIVES = 3;
 
     static final int MAX_CHOSEN = 1_000;
     /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
+
+    DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, boolean again, long max) {
+        this(chosen, filter, again, max, Optional.empty());
+    }
 
     /** Validates a request. */
     static DeadLetterSelection of(DlqSelection request) {
@@ -57,7 +69,10 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
                 chosen,
                 filter,
                 Objects.requireNonNullElse(request.again(), !offsets.isEmpty()),
-                Objects.requireNonNullElse(request.max(), Long.MAX_VALUE));
+                Objects.requireNonNullElse(request.max(), Long.MAX_VALUE),
+                Optional.ofNullable(request.endOffsets())
+                        .map(ends -> ends.stream()
+                                .collect(Collectors.toMap(DlqOffset::partition, DlqOffset::offset, Math::min))));
     }
 
     boolean isChosen() {
@@ -69,11 +84,18 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
      * none.
      */
     long nextIn(int partition, long from) {
+        if (isAfterEnd(partition, from)) {
+            return Long.MAX_VALUE;
+        }
         if (!isChosen()) {
             return from;
         }
         Long next = chosen.getOrDefault(partition, new TreeSet<>()).ceiling(from);
         return next == null ? Long.MAX_VALUE : next;
+    }
+
+    private boolean isAfterEnd(int partition, long offset) {
+        return endOffsets.isPresent() && offset >= endOffsets.get().getOrDefault(partition, 0L);
     }
 
     /** Compiles the filter, which is slow. An invalid filter is rejected with the location of the error. */
@@ -86,6 +108,9 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
 
     /** Returns whether an unresolved record is selected. The filter sees the record as it is displayed. */
     boolean matches(DeadLetterRecord deadLetterRecord, PayloadDecoder payloads, RecordFilter compiled) {
+        if (isAfterEnd(deadLetterRecord.partition(), deadLetterRecord.offset())) {
+            return false;
+        }
         if (isChosen()) {
             TreeSet<Long> offsets = chosen.get(deadLetterRecord.partition());
             return offsets != null && offsets.contains(deadLetterRecord.offset());

@@ -242,7 +242,7 @@ final class DeadLetterViews {
         }
         String filter = request.queryParameter("filter").orElse("");
         DeadLetterSelection page =
-                DeadLetterSelection.of(new DlqSelection(null, filter, filter.isBlank(), true, (long) limit));
+                DeadLetterSelection.of(new DlqSelection(null, filter, filter.isBlank(), true, (long) limit, null));
         List<DlqRecord> found = new ArrayList<>();
         return vertx.executeBlocking(page::compiled).compose(compiled -> {
             DeadLetterScan walk = new DeadLetterScan(reads, ledger, topic, page, compiled, Long.MAX_VALUE, caller)

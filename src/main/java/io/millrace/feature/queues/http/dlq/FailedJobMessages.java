@@ -1,6 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.PlanId;
 import io.millrace.http.app.AppRecord;
 import io.millrace.http.json.Doc;
 import java.util.List;
@@ -37,7 +39,23 @@ final class FailedJobMessages {
             @Doc("The IDs of 1 to " + FailedJobResource.MAX_JOBS + " failed records") @Nullable
             List<String> ids,
 
-            @Doc("Selects all failed records instead") boolean all) {}
+            @Doc("Selects all failed records instead") boolean all,
+
+            @Doc("Whether a record stays failed if it could only be appended to the topic as a copy")
+            boolean inPlaceOnly) {}
+
+    record JobRedrivePlan(
+            @Doc("The IDs of the records that are delivered again to this queue only")
+            List<String> inPlace,
+
+            @Doc(
+                    "The IDs of the records that are appended to the topic as copies, because retention has deleted the originals")
+            List<String> copies,
+
+            @Doc("The other groups that are known to read the topic. Every group gets the copies")
+            List<String> readBy,
+
+            @Doc(PlanId.FIELD) String planId) {}
 
     record RedrivenJobs(
             @Doc("The number of records that are delivered again")
@@ -48,7 +66,10 @@ final class FailedJobMessages {
 
             @Doc(
                     "False if selected records are left that another request may redrive, as after a timeout or a leader change. Repeat the request")
-            boolean complete) {}
+            boolean complete,
+
+            @Doc("Only in a dry run") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            JobRedrivePlan plan) {}
 
     private FailedJobMessages() {}
 }

@@ -7,11 +7,13 @@ import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.feature.queues.http.dlq.FailedJobMessages.FailedJob;
 import io.millrace.feature.queues.http.dlq.FailedJobMessages.FailedJobs;
+import io.millrace.feature.queues.http.dlq.FailedJobMessages.JobRedrivePlan;
 import io.millrace.feature.queues.http.dlq.FailedJobMessages.RedriveJobs;
 import io.millrace.feature.queues.http.dlq.FailedJobMessages.RedrivenJobs;
 import io.millrace.feature.queues.http.model.DlqOffset;
 import io.millrace.feature.queues.http.queue.QueueResource;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
@@ -21,12 +23,14 @@ import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordBudget;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,18 +56,21 @@ final class FailedJobResource {
     private final DeadLetterLedger ledger;
     private final DeadLetterScanRequests scans;
     private final QueueRedrives redrives;
+    private final DeadLetterTopicLookup topics;
 
     FailedJobResource(
             DeadLetterRoutes.Dependencies broker,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
             DeadLetterScanRequests scans,
-            QueueRedrives redrives) {
+            QueueRedrives redrives,
+            DeadLetterTopicLookup topics) {
         this.broker = broker;
         this.reads = reads;
         this.ledger = ledger;
         this.scans = scans;
         this.redrives = redrives;
+        this.topics = topics;
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -89,7 +96,9 @@ final class FailedJobResource {
                 .application()
                 .description(
                         "The records are delivered to this queue again, with a new delivery count. Other groups are not affected,"
-                                + " unless retention has deleted a record: its copy is then appended to the topic, which requires WRITE. A retry is safe.")
+                                + " unless retention has deleted a record: its copy is then appended to the topic, which requires WRITE. A retry is safe. A dry run requires `ids`, and lists the copies.")
+                .dryRun()
+                .query(PlanId.PARAMETER)
                 .requestExample("{\"ids\":[\"0:7\"]}")
                 .responseExample("{\"redriven\":1,\"failures\":[],\"complete\":true}")
                 .onUndelivered(scans::onDisconnect)
@@ -149,12 +158,7 @@ final class FailedJobResource {
                     record.topic(), record.partition(), record.offset(), record.timestampMs(), null, null, List.of());
         }
         return new FailedJob(
-                writer.convert(record),
-                job.partition() + ":" + job.offset(),
-                headers.reason(),
-                error,
-                headers.deliveries(),
-                job.timestampMs());
+                writer.convert(record), idOf(job), headers.reason(), error, headers.deliveries(), job.timestampMs());
     }
 
     private Future<RedrivenJobs> redrive(ApiRequest request, RedriveJobs body, ScanCaller caller) {
@@ -166,32 +170,62 @@ final class FailedJobResource {
         }
         List<DlqOffset> chosen =
                 ids.stream().map(id -> parse(id, ProblemCode.UNPROCESSABLE)).toList();
+        if (body.all() && request.dryRun()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "A dry run requires \"ids\", because \"all\" would also select the records that fail after it.");
+        }
+        boolean mayCopy = !body.inPlaceOnly() && request.permissions().mayWrite(request.pathParameter("topic"));
         Future<List<String>> written = body.all() ? awaitWrites(request) : Future.succeededFuture(List.of());
-        return written.compose(unwritten -> redrive(request, chosen, unwritten, caller));
+        return written.compose(unwritten -> redrive(request, chosen, mayCopy, caller)
+                .map(result -> new RedrivenJobs(
+                        result.redriven(),
+                        Stream.concat(unwritten.stream(), result.failures().stream())
+                                .limit(QueueRedrives.MAX_FAILURES)
+                                .toList(),
+                        result.complete() && unwritten.isEmpty(),
+                        result.plan())));
     }
 
     /** @param chosen empty for all records */
     private Future<RedrivenJobs> redrive(
-            ApiRequest request, List<DlqOffset> chosen, List<String> unwritten, ScanCaller caller) {
-        boolean mayCopy = request.permissions().mayWrite(request.pathParameter("topic"));
+            ApiRequest request, List<DlqOffset> chosen, boolean mayCopy, ScanCaller caller) {
         String groupId = request.pathParameter("group");
-        String topicId = topicOf(request).id().toString();
-        return dlqOf(request)
-                .map(dlq ->
-                        redrives.redrive(new QueueRedrives.Jobs(dlq.name(), groupId, topicId, chosen, mayCopy), caller))
+        TopicRegistration topic = topicOf(request);
+        Optional<TopicRegistration> dlq = dlqOf(request);
+        String planId = PlanId.verify(request, "queue " + groupId, topic.id(), dlq.map(TopicRegistration::id));
+        List<String> inPlace = new ArrayList<>();
+        List<String> copies = new ArrayList<>();
+        Future<RedrivenJobs> outcome = dlq.map(found ->
+                        new QueueRedrives.Jobs(found.name(), groupId, topic.id().toString(), chosen, mayCopy))
+                .map(jobs -> request.dryRun()
+                        ? redrives.plan(jobs, inPlace, copies, caller)
+                        : redrives.redrive(jobs, caller))
                 .orElseGet(() -> Future.succeededFuture(new RedrivenJobs(
                         0,
                         chosen.stream()
                                 .distinct()
                                 .map(QueueRedrives::unknownError)
                                 .toList(),
-                        true)))
-                .map(result -> new RedrivenJobs(
-                        result.redriven(),
-                        Stream.concat(unwritten.stream(), result.failures().stream())
-                                .limit(QueueRedrives.MAX_FAILURES)
-                                .toList(),
-                        result.complete() && unwritten.isEmpty()));
+                        true,
+                        null)));
+        return request.dryRun()
+                ? outcome.compose(planned -> otherReaders(request, copies)
+                        .map(readers -> new RedrivenJobs(
+                                planned.redriven(),
+                                planned.failures(),
+                                planned.complete(),
+                                new JobRedrivePlan(inPlace, copies, readers, planId))))
+                : outcome;
+    }
+
+    private Future<List<String>> otherReaders(ApiRequest request, List<String> copies) {
+        return topics.readers(copies.isEmpty() ? Set.of() : Set.of(request.pathParameter("topic")))
+                .map(byTopic -> byTopic.values().stream()
+                        .flatMap(List::stream)
+                        .filter(group -> !group.equals(request.pathParameter("group"))
+                                && request.permissions().canSee(ResourceKind.GROUP, group))
+                        .toList());
     }
 
     /** See {@link PendingDeadLetters#await}. */
@@ -231,6 +265,10 @@ final class FailedJobResource {
         TopicRegistration topic = topicOf(request);
         return new DeadLetterScan(reads, ledger, dlq, selection, selection.compiled(), Long.MAX_VALUE, caller)
                 .only(job -> job.isFrom(groupId, topic));
+    }
+
+    static String idOf(DeadLetterRecord job) {
+        return job.partition() + ":" + job.offset();
     }
 
     private static DlqOffset parse(String id, ProblemCode code) {

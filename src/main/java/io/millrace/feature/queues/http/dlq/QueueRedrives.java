@@ -81,7 +81,7 @@ record QueueRedrives(
                     scannedAll
                             ? unknown.stream().map(QueueRedrives::unknownError).toList()
                             : List.of());
-            return new RedrivenJobs(redriven, failures, scannedAll && !retriable);
+            return new RedrivenJobs(redriven, failures, scannedAll && !retriable, null);
         }
     }
 
@@ -108,6 +108,21 @@ record QueueRedrives(
                                         : Future.failedFuture(failure)));
     }
 
+    /** Routes the chosen jobs as a redrive would, and adds their IDs to one of two lists. */
+    Future<RedrivenJobs> plan(Jobs jobs, List<String> inPlace, List<String> copies, ScanCaller caller) {
+        Tally tally = new Tally(jobs.chosen());
+        return scan(jobs, caller)
+                .run(page -> tasks.route(page.deadLetters(), RedriveDestination.automatic(jobs.mayCopy()))
+                        .map(routes -> {
+                            page.deadLetters()
+                                    .forEach(job -> tally.unknown.remove(new DlqOffset(job.partition(), job.offset())));
+                            routes.inPlace().forEach(job -> inPlace.add(FailedJobResource.idOf(job)));
+                            routes.copies().forEach(job -> copies.add(FailedJobResource.idOf(job)));
+                            return tally.add(new Redrive.Result(routes.inPlace(), routes.copies(), routes.failures()));
+                        }))
+                .map(tally::end);
+    }
+
     private static boolean is(ProblemCode code, Throwable failure) {
         return failure instanceof RequestRejectedException rejected
                 && rejected.problem().code() == code;
@@ -116,8 +131,7 @@ record QueueRedrives(
     private Future<RedrivenJobs> onOwner(Jobs jobs, ScanCaller caller) {
         Tally tally = new Tally(jobs.chosen());
         TopicRegistration dlq = dlqOf(jobs);
-        RedriveDestination to = new RedriveDestination(
-                jobs.mayCopy() ? RedriveDestination.Kind.AUTO : RedriveDestination.Kind.IN_PLACE, "");
+        RedriveDestination to = RedriveDestination.automatic(jobs.mayCopy());
         Function<DeadLetterScan.Page, Future<Boolean>> write = page -> redrivePage(dlq, page, to, tally, caller);
         return scans.reservePages(() -> tasks.onOwner(() -> {
                     DeadLetterScan scan = scan(jobs, caller).inPagesOf(DeadLetterScanRequests.PAGE_BYTES);
@@ -202,7 +216,7 @@ record QueueRedrives(
                 .flatMap(broker.cluster().image()::topic)
                 .orElseThrow(QueueRedrives::topicMissing);
         DeadLetterSelection selection = DeadLetterSelection.of(
-                new DlqSelection(jobs.chosen(), null, jobs.chosen().isEmpty(), true, null));
+                new DlqSelection(jobs.chosen(), null, jobs.chosen().isEmpty(), true, null, null));
         return new DeadLetterScan(reads, ledger, dlqOf(jobs), selection, selection.compiled(), Long.MAX_VALUE, caller)
                 .only(job -> job.isFrom(jobs.groupId(), topic));
     }

@@ -70,7 +70,7 @@ final class Redrive {
         boolean shared = !headers.groupId().isEmpty() && !headers.reason().equals(DeadLetterReason.NACK.label());
         return switch (to.kind()) {
             case GROUP -> true;
-            case AUTO, IN_PLACE -> shared;
+            case AUTO -> shared;
             case SOURCE, TOPIC -> false;
         };
     }
@@ -193,10 +193,10 @@ final class Redrive {
                     .add(
                             nameOf(record)
                                     + " is listed without its content, so it can only be redriven to its group, while its topic has the original. Otherwise discard it.");
-        } else if (to.kind() == RedriveDestination.Kind.IN_PLACE) {
+        } else if (!to.mayCopy()) {
             routes.failures()
                     .add(nameOf(record) + " can only be redriven as a copy, which requires WRITE on topic " + target
-                            + ".");
+                            + ", and a request or a plan that includes copies.");
         } else if (cluster.image().topic(target).isEmpty()) {
             routes.failures().add("Topic '" + target + "' does not exist.");
         } else {

@@ -10,14 +10,13 @@ import org.jspecify.annotations.Nullable;
  * The destination of a redrive. Immutable.
  *
  * @param topic the target for {@link Kind#TOPIC}; otherwise empty
+ * @param mayCopy false if the caller may not write to the topic, or has confirmed a plan without copies
  */
-record RedriveDestination(Kind kind, String topic) {
+record RedriveDestination(Kind kind, String topic, boolean mayCopy) {
     /** The kind of destination. */
     enum Kind {
         /** Redelivers in place for share groups, and appends a copy to the source topic for other groups. */
         AUTO,
-        /** As {@link #AUTO}, but appends no copy, for a caller that may not write to the topic. Requests cannot name it. */
-        IN_PLACE,
         /** Redelivers the record to the share group that dead-lettered it. Other consumers are not affected. */
         GROUP,
         /** Appends a copy to the record's source partition. */
@@ -35,7 +34,11 @@ record RedriveDestination(Kind kind, String topic) {
         return kind == Kind.SOURCE || kind == Kind.TOPIC;
     }
 
-    static RedriveDestination of(@Nullable String kindName, @Nullable String topicName) {
+    static RedriveDestination automatic(boolean mayCopy) {
+        return new RedriveDestination(Kind.AUTO, "", mayCopy);
+    }
+
+    static RedriveDestination of(@Nullable String kindName, @Nullable String topicName, boolean mayCopy) {
         String to = Objects.requireNonNullElse(kindName, "auto");
         String topic = Objects.requireNonNullElse(topicName, "");
         Kind kind = switch (to) {
@@ -51,7 +54,7 @@ record RedriveDestination(Kind kind, String topic) {
                     "The field 'topic' and \"to\":\"topic\" must be used together, as in"
                             + " {\"to\":\"topic\",\"topic\":\"orders-again\"}.");
         }
-        return new RedriveDestination(kind, topic);
+        return new RedriveDestination(kind, topic, mayCopy);
     }
 
     private static RequestRejectedException unknown(String to) {

@@ -3,10 +3,12 @@ package io.millrace.feature.queues.http.dlq;
 import io.millrace.feature.queues.http.model.RedriveStatus;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The persistent state of a redrive by filter, from which any broker can resume it. Immutable.
  *
+ * @param endOffsets see {@link DeadLetterSelection}
  * @param ratePerSecond the maximum number of records per second
  * @param beganMs records written after this time are excluded
  * @param state running, done, cancelled or failed
@@ -16,6 +18,7 @@ record RedriveTask(
         String filter,
         boolean again,
         long max,
+        Optional<Map<Integer, Long>> endOffsets,
         RedriveDestination to,
         int ratePerSecond,
         long beganMs,
@@ -33,7 +36,18 @@ record RedriveTask(
 
     static RedriveTask begin(DeadLetterSelection selection, RedriveDestination to, int ratePerSecond, long nowMs) {
         return new RedriveTask(
-                selection.filter(), selection.again(), selection.max(), to, ratePerSecond, nowMs, 0, RUNNING, 0, 0, "");
+                selection.filter(),
+                selection.again(),
+                selection.max(),
+                selection.endOffsets(),
+                to,
+                ratePerSecond,
+                nowMs,
+                0,
+                RUNNING,
+                0,
+                0,
+                "");
     }
 
     boolean isRunning() {
@@ -43,7 +57,7 @@ record RedriveTask(
     /** Returns the remaining selection. Redriven records are resolved and are therefore not selected again. */
     DeadLetterSelection selection() {
         return new DeadLetterSelection(
-                Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
+                Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven), endOffsets);
     }
 
     RedriveTask progress(long more, long moreFailed, String trouble) {
@@ -51,6 +65,7 @@ record RedriveTask(
                 filter,
                 again,
                 max,
+                endOffsets,
                 to,
                 ratePerSecond,
                 beganMs,
@@ -66,6 +81,7 @@ record RedriveTask(
                 filter,
                 again,
                 max,
+                endOffsets,
                 to,
                 ratePerSecond,
                 beganMs,
@@ -90,17 +106,19 @@ record RedriveTask(
                         endedMs == 0 ? null : endedMs,
                         redriven,
                         failed,
-                        message),
+                        message,
+                        !to.mayCopy()),
                 false);
     }
 
-    static RedriveTask of(RedriveStatus status) {
+    static RedriveTask of(RedriveStatus status, Optional<Map<Integer, Long>> endOffsets) {
         RedriveStatus.Task task = Objects.requireNonNull(status.task());
         return new RedriveTask(
                 task.filter(),
                 task.again(),
                 Objects.requireNonNullElse(task.max(), Long.MAX_VALUE),
-                RedriveDestination.of(task.to(), task.topic()),
+                endOffsets,
+                RedriveDestination.of(task.to(), task.topic(), !task.inPlaceOnly()),
                 task.rate(),
                 task.beganMs(),
                 Objects.requireNonNullElse(task.endedMs(), 0L),

@@ -25,4 +25,14 @@ public record DlqSelection(
         @Nullable
         Boolean again,
 
-        @Range(min = 1) @JsonInclude(NON_NULL) @Nullable Long max) {}
+        @Range(min = 1) @JsonInclude(NON_NULL) @Nullable Long max,
+
+        @Doc("The end_offsets of the dry run. Later records and other partitions are not selected")
+        @JsonInclude(NON_NULL)
+        @Nullable
+        List<DlqOffset> endOffsets) {
+    /** Returns the selection without the records that a plan has not covered. */
+    public DlqSelection before(List<DlqOffset> plannedEnds) {
+        return new DlqSelection(records, filter, all, again, max, plannedEnds);
+    }
+}

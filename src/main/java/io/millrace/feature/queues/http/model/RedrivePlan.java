@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.http.PlanId;
 import io.millrace.http.json.Doc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,12 @@ public record RedrivePlan(
         @Doc("Why other selected records cannot be redriven, at most ten")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Nullable
-        List<String> failures) {
+        List<String> failures,
+
+        @Doc("Where the selected records end. Send them in the body after a dry run")
+        List<DlqOffset> endOffsets,
+
+        @Doc(PlanId.FIELD) String planId) {
     /** The records for one share group. */
     public record InPlace(String group, long records) {}
 

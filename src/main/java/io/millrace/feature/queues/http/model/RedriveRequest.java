@@ -19,4 +19,18 @@ public record RedriveRequest(
         @JsonInclude(NON_NULL) @Nullable String topic,
 
         @Doc("Records per second") @Range(min = 1, max = 100_000) @JsonInclude(NON_NULL) @Nullable
-        Integer rate) {}
+        Integer rate,
+
+        @Doc("Whether a record stays unresolved if it could only be copied. Set it after a dry run without copies")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean inPlaceOnly) {
+    /** Returns the request that carries out a plan, and no more. */
+    public RedriveRequest limitedTo(RedrivePlan plan) {
+        return new RedriveRequest(
+                selection.before(plan.endOffsets()),
+                to,
+                topic,
+                rate,
+                plan.countedAll() && plan.copies().isEmpty());
+    }
+}

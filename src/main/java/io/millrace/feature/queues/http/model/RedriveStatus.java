@@ -33,5 +33,6 @@ public record RedriveStatus(
             @Nullable Long endedMs,
             long redriven,
             long failed,
-            String message) {}
+            String message,
+            @JsonInclude(NON_DEFAULT) boolean inPlaceOnly) {}
 }
