@@ -35,10 +35,11 @@ function Member({ group, id, member }) {
 export const heldBack = ({ unstable, committed, last_stable: stable }) => (committed !== null && committed <= stable ? unstable : 0);
 
 function Lag({ partition }) {
-  const { lag, lost } = partition;
+  const { lag, lost, would_skip: wouldSkip } = partition;
   const held = heldBack(partition);
   return html`<span class="bar">
     ${lost > 0 && html`<${Badge} tone="bad" title="Retention deleted records before they were consumed">data loss<//>`}
+    ${wouldSkip > 0 && html`<${Badge} tone="bad" title="The committed offset is out of range, so a consumer with auto.offset.reset=latest skips these retained records">would skip ${count(wouldSkip)}<//>`}
     ${held > 0 && html`<${Link} class="badge warn" href="/console/transactions"
       title="Blocked by an open transaction: read_committed consumers receive these records when it ends">${count(held)} blocked<//>`}
     ${partition.lag_is_upper_bound && lag > 0 && html`<span class="quiet" title="There is no committed offset, so the whole log counts">at most</span>`}

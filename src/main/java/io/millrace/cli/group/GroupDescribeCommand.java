@@ -32,7 +32,8 @@ final class GroupDescribeCommand implements Callable<Integer> {
             String assignor,
             int coordinator,
             @Nullable Long lag,
-            List<GroupOffsets.Partition> partitions) {}
+            List<GroupOffsets.Partition> partitions,
+            List<GroupOffsets.Overtaken> overtaken) {}
 
     private final Console console;
     private final Clock clock;
@@ -72,7 +73,8 @@ final class GroupDescribeCommand implements Callable<Integer> {
                         group.partitionAssignor(),
                         group.coordinator().id(),
                         lag ? GroupOffsets.totalLag(partitions) : null,
-                        partitions));
+                        partitions,
+                        offsets.overtaken(group, partitions)));
             }
         }
         json.print(console, new Result(described), result -> result.groups().forEach(this::print));
@@ -105,6 +107,16 @@ final class GroupDescribeCommand implements Callable<Integer> {
         table.print(console);
         if (lag) {
             console.println("Total lag: " + total(group));
+        }
+        for (GroupOffsets.Overtaken each : group.overtaken()) {
+            console.println("The committed offset of " + each.topic() + "-" + each.partition()
+                    + " is before the earliest offset, " + each.earliestOffset()
+                    + ". A consumer with auto.offset.reset=latest, the default, would skip "
+                    + DisplayFormat.count(each.wouldSkip(), "retained record") + ".");
+        }
+        if (group.overtaken().stream().anyMatch(each -> each.wouldSkip() > 0)) {
+            console.println(
+                    "To read them, run 'millrace group reset-offsets' with '--to earliest' on these partitions.");
         }
     }
 

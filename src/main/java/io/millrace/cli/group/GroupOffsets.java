@@ -32,6 +32,9 @@ final class GroupOffsets {
             @Nullable Long lagMs,
             @Nullable String owner) {}
 
+    /** A partition whose committed offset is out of range, and the retained records that a reset to its end would skip. */
+    record Overtaken(String topic, int partition, long earliestOffset, long wouldSkip) {}
+
     GroupOffsets(Groups groups, ClientOptions client, Clock clock) {
         this.groups = groups;
         this.ages = new UnreadAges(client);
@@ -87,6 +90,29 @@ final class GroupOffsets {
                     partition.topic(), partition.partition(), offset, end, lag, lagMs, owners.get(partition)));
         });
         return partitions;
+    }
+
+    /** Omits partitions whose leader does not respond. A share group skips nothing: it continues at the log start offset. */
+    List<Overtaken> overtaken(ConsumerGroupDescription group, List<Partition> partitions)
+            throws InterruptedException, ExecutionException {
+        SortedMap<TopicPartition, Long> committed = Groups.byName();
+        for (Partition each : partitions) {
+            if (each.committedOffset() != null && group.type() != GroupType.SHARE) {
+                committed.put(new TopicPartition(each.topic(), each.partition()), each.committedOffset());
+            }
+        }
+        Map<TopicPartition, Long> starts = groups.availableOffsets(committed.keySet(), OffsetSpec.earliest());
+        committed.entrySet().removeIf(offset -> offset.getValue() >= starts.getOrDefault(offset.getKey(), 0L));
+        committed.keySet().removeAll(ages.readable(committed));
+        Map<TopicPartition, Long> ends = groups.lastStableOffsets(committed.keySet());
+        return committed.keySet().stream()
+                .filter(ends::containsKey)
+                .map(partition -> new Overtaken(
+                        partition.topic(),
+                        partition.partition(),
+                        Groups.known(starts, partition),
+                        Math.max(0, Groups.known(ends, partition) - Groups.known(starts, partition))))
+                .toList();
     }
 
     /** Omits partitions without lag. A share group has none before its first fetch, and another group starts at the log start. */

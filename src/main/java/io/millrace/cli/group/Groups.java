@@ -176,8 +176,14 @@ final class Groups implements AutoCloseable {
      */
     Map<TopicPartition, Long> lastStableOffsets(Collection<TopicPartition> partitions)
             throws InterruptedException, ExecutionException {
+        return availableOffsets(partitions, OffsetSpec.latest());
+    }
+
+    /** Looks up offsets as a read-committed consumer does. A partition whose leader does not respond is omitted. */
+    Map<TopicPartition, Long> availableOffsets(Collection<TopicPartition> partitions, OffsetSpec spec)
+            throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-        partitions.forEach(partition -> wanted.put(partition, OffsetSpec.latest()));
+        partitions.forEach(partition -> wanted.put(partition, spec));
         wanted.keySet().removeIf(unavailable::contains);
         wanted.keySet().removeIf(outages.partitionsToSkip()::contains);
         Map<TopicPartition, Long> ends = new HashMap<>();

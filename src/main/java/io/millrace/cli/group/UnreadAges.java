@@ -11,6 +11,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -50,12 +51,10 @@ final class UnreadAges {
         if (positions.isEmpty()) {
             return unread;
         }
-        try (var consumer =
-                new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (var consumer = consumer("earliest", "read_committed")) {
             consumer.assign(positions.keySet());
             positions.forEach(consumer::seek);
-            long turns = Math.max(1, client.timeoutMs() / POLL_TIMEOUT.toMillis());
-            for (long turn = 0; turn < turns && !consumer.paused().containsAll(positions.keySet()); turn++) {
+            for (long turn = 0; turn < turns() && !consumer.paused().containsAll(positions.keySet()); turn++) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
                     TopicPartition partition = new TopicPartition(record.topic(), record.partition());
                     if (unread.timestampsMs().putIfAbsent(partition, record.timestamp()) == null) {
@@ -81,12 +80,47 @@ final class UnreadAges {
         return unread;
     }
 
-    private Map<String, Object> properties() {
+    /**
+     * Returns those of some offsets before the earliest one that can still be read, because retention is waiting for a reader or
+     * a view has left out the deleted records. The result is empty if the user may not read them.
+     */
+    Set<TopicPartition> readable(Map<TopicPartition, Long> positions) {
+        Set<TopicPartition> readable = new HashSet<>();
+        if (positions.isEmpty()) {
+            return readable;
+        }
+        Set<TopicPartition> unknown = new HashSet<>(positions.keySet());
+        try (var consumer = consumer("none", "read_uncommitted")) {
+            consumer.assign(unknown);
+            positions.forEach(consumer::seek);
+            for (long turn = 0; turn < turns() && !unknown.isEmpty(); turn++) {
+                try {
+                    consumer.poll(POLL_TIMEOUT);
+                } catch (OffsetOutOfRangeException outOfRange) {
+                    unknown.removeAll(outOfRange.partitions());
+                }
+                unknown.stream()
+                        .filter(partition -> consumer.position(partition) > Groups.known(positions, partition))
+                        .forEach(readable::add);
+                unknown.removeAll(readable);
+                consumer.assign(unknown);
+            }
+        } catch (KafkaException failure) {
+            log.debug("Cannot read at the committed offsets, so they count as out of range", failure);
+        }
+        return readable;
+    }
+
+    private long turns() {
+        return Math.max(1, client.timeoutMs() / POLL_TIMEOUT.toMillis());
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer(String reset, String isolation) {
         Map<String, Object> properties = client.properties(Map.of(
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "earliest",
+                reset,
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                "read_committed",
+                isolation,
                 ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
                 FETCH_BYTES,
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
@@ -94,6 +128,6 @@ final class UnreadAges {
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false));
         properties.put(ConsumerConfig.CLIENT_ID_CONFIG, TopicActivity.LAG_CHECK_CLIENT_ID);
-        return properties;
+        return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 }

@@ -44,6 +44,11 @@ public final class GroupMonitorResource {
                 long committedOffset,
                 @Nullable Long endOffset,
                 @Nullable Long lag,
+
+                @Doc(
+                        "Retained records that a consumer with auto.offset.reset=latest would skip, because its offset is out of range")
+                long wouldSkip,
+
                 @JsonUnwrapped GroupHealth verdict) {}
     }
 
@@ -104,6 +109,7 @@ public final class GroupMonitorResource {
                                 each.committed().orElseThrow(),
                                 each.log().map(LogView::lastStableOffset).orElse(null),
                                 each.lag().orElse(null),
+                                each.wouldSkip(),
                                 GroupHealth.of(each.health())))
                         .toList());
     }

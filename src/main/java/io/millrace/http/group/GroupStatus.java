@@ -98,6 +98,10 @@ public record GroupStatus(
             @Doc("Records that retention deleted before they were consumed")
             long lost,
 
+            @Doc(
+                    "Retained records that a consumer with auto.offset.reset=latest would skip, because its offset is out of range")
+            long wouldSkip,
+
             @Nullable Long sinceCommitMs,
 
             @Doc("ID of the assigned member, or of one of them in a share group") @Nullable
@@ -118,6 +122,7 @@ public record GroupStatus(
                     lag.lagMs().orElse(null),
                     lag.unstable(),
                     lag.lost(),
+                    lag.wouldSkip(),
                     lag.sinceCommitMs().orElse(null),
                     lag.ownerId().orElse(null));
         }

@@ -151,11 +151,22 @@ public final class HealthMessages {
         PartitionLag worst = Collections.max(affected, Comparator.comparingLong(PartitionLag::lost));
         return worst.lost() > 0
                 ? " has lost " + Amounts.count(worst.lost(), "record") + " from " + worst.partition()
-                        + ". The data was deleted before the group consumed it."
+                        + ". The data was deleted before the group consumed it." + wouldSkip(affected)
                 : " will lose data from " + worst.partition() + " in "
                         + Amounts.duration(
                                 Math.max(MINUTE_MS, worst.health().lossInMs().orElseThrow()))
                         + ". Retention will delete records that the group has not consumed.";
+    }
+
+    private static String wouldSkip(List<PartitionLag> affected) {
+        List<PartitionLag> overtaken =
+                affected.stream().filter(partition -> partition.wouldSkip() > 0).toList();
+        long records = overtaken.stream().mapToLong(PartitionLag::wouldSkip).sum();
+        return records == 0
+                ? ""
+                : " A consumer with auto.offset.reset=latest, the default, would also skip "
+                        + Amounts.count(records, "retained record") + " in " + names(overtaken)
+                        + ". To read them, reset the offsets there to earliest.";
     }
 
     private static String lag(List<PartitionLag> partitions) {

@@ -78,6 +78,14 @@ public record PartitionLag(
         return start.equals(Optional.of(StartOffset.Missing.NOT_OBSERVED));
     }
 
+    /**
+     * Returns the retained records that a consumer with {@code auto.offset.reset=latest}, the default, would skip, because the
+     * committed offset is out of range. A share group skips none: it continues at the log start offset.
+     */
+    public long wouldSkip() {
+        return lost > 0 && start.isEmpty() ? lag.orElse(0L) : 0;
+    }
+
     /** Returns the offset of the first unconsumed record that the log still has. */
     public Optional<Long> nextOffset() {
         return from().map(offset ->
