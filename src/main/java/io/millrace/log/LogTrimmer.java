@@ -104,6 +104,12 @@ public final class LogTrimmer {
 
     /** Applies retention, keeping the expired segments that {@code hold} still needs. */
     public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
+        return applyRetention(highWatermark, copiedEnd, hold, RetentionHold.Limit.NONE);
+    }
+
+    /** Applies retention, keeping the expired segments that {@code hold} still needs, and the records from {@code limit} on. */
+    public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold, RetentionHold.Limit limit)
+            throws IOException {
         truncation.prepareChange();
         LogPosition end = state.logEnd();
         rollForUpload(end, highWatermark);
@@ -119,7 +125,9 @@ public final class LogTrimmer {
         List<RetentionHold.OffsetRange> ranges = spans(expired, end);
         expiredPartOf(expired, highWatermark).ifPresent(ranges::add);
         int released = hold.deletableCount(ranges, state.nowMs());
-        int count = Math.min(released, expired);
+        long keptFrom =
+                Math.min(RetentionHold.OffsetRange.endOfFirst(released, ranges), limit.keptFrom(ranges, released));
+        int count = RetentionHold.OffsetRange.countBefore(ranges.subList(0, Math.min(released, expired)), keptFrom);
         if (count > 0) {
             List<DestructionReason> reasons = spans(count, end).stream()
                     .map(span -> reasonFor(span.endOffset(), highWatermark, copiedEnd))
@@ -129,8 +137,8 @@ public final class LogTrimmer {
             }
             deleteFirst(reasons);
         }
-        if (released > expired) {
-            advanceLogStart(ranges.get(expired).endOffset());
+        if (released > count && state.config().expiresWithinSegments()) {
+            advanceLogStart(keptFrom);
         }
         if (RollPolicy.shouldRollForRetention(state.segments(), state.config(), state.nowMs())) {
             roller.rollNow();

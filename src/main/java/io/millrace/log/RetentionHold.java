@@ -14,6 +14,27 @@ public interface RetentionHold {
      */
     int deletableCount(List<OffsetRange> expired, long nowMs);
 
+    /** Limits a round of retention to an offset, which can be inside a segment. */
+    @FunctionalInterface
+    interface Limit {
+        Limit NONE = (expired, released) -> Long.MAX_VALUE;
+
+        /** Returns the first offset to keep, given the expired ranges and how many of them the hold has released. */
+        long keptFrom(List<OffsetRange> expired, int released);
+    }
+
     /** The offset range of a segment, and the disk space that its deletion frees, which is 0 for a part of a segment. */
-    record OffsetRange(long baseOffset, long endOffset, long sizeBytes) {}
+    record OffsetRange(long baseOffset, long endOffset, long sizeBytes) {
+        /** Returns the end offset of the first {@code count} ranges, or 0 if that is none. */
+        public static long endOfFirst(int count, List<OffsetRange> ranges) {
+            return count == 0 ? 0 : ranges.get(count - 1).endOffset();
+        }
+
+        /** Returns the number of leading ranges that end at or before an offset. */
+        public static int countBefore(List<OffsetRange> ranges, long offset) {
+            return (int) ranges.stream()
+                    .takeWhile(range -> range.endOffset() <= offset)
+                    .count();
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.millrace.partition;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.metrics.Traffic;
@@ -15,6 +16,7 @@ import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.retention.PartitionHolds;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
@@ -54,6 +56,7 @@ public final class HostedPartition {
     private final PendingFetches pendingFetches = new PendingFetches();
     private final Traffic traffic = new Traffic();
     private final PartitionHolds holds;
+    private final ReaderHold readers;
     private final CoordinatorAppends coordinatorAppends;
     private final PartitionInbox inbox;
 
@@ -82,18 +85,21 @@ public final class HostedPartition {
             QueueBudget budget,
             PartitionOwner owner,
             PartitionLeadership partitionLeadership,
-            List<PartitionHold.Factory> holdFactories)
+            List<PartitionHold.Factory> holdFactories,
+            ReaderHold readers)
             throws IOException {
         this.log = log;
         this.budget = budget;
 
         this.holds = new PartitionHolds(log, holdFactories);
+        this.readers = readers;
         this.coordinatorAppends = new CoordinatorAppends(this, budget);
         this.state = new ReplicaState(log, partitionLeadership, owner.ports().demoted(), owner.nowMs());
         this.health = new StorageHealth(log);
         PartitionWriter writer = new PartitionWriter(this, state, health);
         this.inbox = new PartitionInbox(writer, owner);
         this.snapshot = writer.initialSnapshot();
+        keepForUnknownReaders();
     }
 
     public TopicPartition topicPartition() {
@@ -212,6 +218,28 @@ public final class HostedPartition {
     /** Returns the holds that keep retention from deleting segments. */
     public PartitionHolds holds() {
         return holds;
+    }
+
+    /** Returns the hold that keeps retention from overtaking readers. */
+    public ReaderHold readers() {
+        return readers;
+    }
+
+    /** Records a fetch of an offset that the log has. A follower passes it on to the leader, whose log start offset it follows. */
+    public void onRead(long reader, long offset) {
+        if (!followerPosition.following()) {
+            readers.onRead(reader, offset);
+        } else if (registry != null && reader != ReaderHold.MONITOR) {
+            registry.followerReads()
+                    .onRead(new PartitionId(topicId(), topicPartition().partition()), reader, offset);
+        }
+    }
+
+    /** After a restart or a leader change, a reader may be anywhere. */
+    void keepForUnknownReaders() {
+        if (log.logEnd().offset() > 0) {
+            readers.onRead(ReaderHold.ANONYMOUS, 0);
+        }
     }
 
     /** Returns the commands of the background jobs that clean or move the log. */

@@ -1,5 +1,6 @@
 package io.millrace.partition;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.partition.waiting.ChangeFeed;
 import java.util.ArrayList;
@@ -29,6 +30,23 @@ public final class HostedPartitions {
     private final Map<String, Long> viewBytes = new ConcurrentHashMap<>();
 
     private final AtomicLong version = new AtomicLong();
+
+    private volatile FollowerReads followerReads = (partition, reader, offset) -> {};
+
+    /** Receives the fetches that followers serve to consumers, on the fetch path. */
+    @FunctionalInterface
+    public interface FollowerReads {
+        void onRead(PartitionId partition, long reader, long offset);
+    }
+
+    /** Sets the only receiver of the fetches that followers serve. */
+    public void onFollowerRead(FollowerReads listener) {
+        followerReads = listener;
+    }
+
+    FollowerReads followerReads() {
+        return followerReads;
+    }
 
     /** Returns a number that changes after a partition has been added or removed. */
     public long version() {

@@ -4,6 +4,8 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.RetentionHold;
+import io.millrace.log.RetentionHold.OffsetRange;
 import io.millrace.log.compaction.CleaningPlan;
 import io.millrace.log.compaction.CleaningPolicy;
 import io.millrace.log.compaction.LiveRecords;
@@ -66,11 +68,15 @@ final class LogCleanup {
 
     /** Deletes the expired segments that are not held. After a failure they remain until the next round. */
     void applyRetention() {
-        applyRetention(0);
+        applyRetention(0, false);
     }
 
-    /** As {@link #applyRetention()}, but the holds that yield to disk space keep nothing before an offset. */
-    void applyRetention(long giveUpBefore) {
+    /** As {@link #applyRetention()}, but readers keep no whole segment, and the holds that yield to disk space none before an offset. */
+    void reclaimSpace(long giveUpBefore) {
+        applyRetention(giveUpBefore, true);
+    }
+
+    private void applyRetention(long giveUpBefore, boolean needsSpace) {
         if (state.down()) {
             return;
         }
@@ -81,7 +87,8 @@ final class LogCleanup {
                     .applyRetention(
                             state.highWatermark(),
                             holds.copiedEndOffset(remote),
-                            holds.localHold(remote, giveUpBefore));
+                            holds.localHold(remote, giveUpBefore),
+                            readerLimit(remote, needsSpace));
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to apply retention in {}: {}",
@@ -92,6 +99,26 @@ final class LogCleanup {
         if (state.isServing()) {
             state.leader().onDeleted(partitionLog.logStartOffset());
         }
+    }
+
+    /** Readers need no local segment whose records remain in remote storage. */
+    private RetentionHold.Limit readerLimit(Optional<RemoteLogRange> remote, boolean needsSpace) {
+        if (remote.filter(range -> !range.isEmpty()).isPresent()) {
+            return RetentionHold.Limit.NONE;
+        }
+        return (expired, released) -> {
+            long keptFrom = partition
+                    .readers()
+                    .release(
+                            partitionLog.logStartOffset(),
+                            OffsetRange.endOfFirst(expired.size(), expired),
+                            OffsetRange.endOfFirst(released, expired),
+                            state.role() instanceof ReplicaRole.Leader);
+            return expired.stream()
+                    .filter(range -> needsSpace && range.sizeBytes() > 0)
+                    .mapToLong(OffsetRange::endOffset)
+                    .reduce(keptFrom, Math::max);
+        };
     }
 
     void expireProducers() {

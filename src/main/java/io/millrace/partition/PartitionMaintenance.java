@@ -28,7 +28,7 @@ public final class PartitionMaintenance {
     /** Applies retention because the disk is short of space. The holds that yield to that keep nothing before an offset. */
     public Future<Boolean> applyRetention(Context caller, long giveUpBefore) {
         return partition.call(caller, writer -> {
-            writer.cleanup().applyRetention(giveUpBefore);
+            writer.cleanup().reclaimSpace(giveUpBefore);
             return true;
         });
     }

@@ -409,7 +409,8 @@ public final class PartitionReconciler implements ImageListener {
                 Optional.ofNullable(remoteRanges.get(new PartitionId(opening.topicId(), topicPartition.partition())));
         RoleChanges.prepareLog(opened, opening.leadership(), remote);
         PartitionOwner owner = verticles.ownerOf(opening.topicId(), topicPartition.partition());
-        return new HostedPartition(opened, verticles.budget(), owner, opening.leadership(), holds);
+        return new HostedPartition(
+                opened, verticles.budget(), owner, opening.leadership(), holds, verticles.newReaderHold());
     }
 
     private Future<Void> handToOwners(OpenResult opened) {

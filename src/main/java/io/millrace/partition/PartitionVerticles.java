@@ -10,6 +10,7 @@ import io.millrace.common.text.Amounts;
 import io.millrace.partition.dispatch.OwnerHash;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.FileIoTracker;
@@ -60,6 +61,7 @@ public final class PartitionVerticles {
     private final ContextInternal control;
     private final BrokerConfig config;
     private final Clock clock;
+    private final long readerGraceMs;
     private final HostedPartitions hostedPartitions;
     private final ReplicaPorts ports;
     private final BlockingPool flushPool;
@@ -122,6 +124,7 @@ public final class PartitionVerticles {
         this.control = (ContextInternal) vertx.getOrCreateContext();
         this.config = config;
         this.clock = clock;
+        this.readerGraceMs = config.housekeeping().readerGraceMs();
         this.hostedPartitions = hostedPartitions;
         this.ports = ports;
         this.flushPool = new BlockingPool(vertx, "millrace-flush", FLUSH_THREADS);
@@ -330,6 +333,10 @@ public final class PartitionVerticles {
     PartitionOwner ownerOf(TopicId topicId, int partition) {
         Owners current = owners;
         return current.all().get(OwnerHash.slot(topicId, partition, current.active()));
+    }
+
+    ReaderHold newReaderHold() {
+        return new ReaderHold(readerGraceMs, clock);
     }
 
     QueueBudget budget() {

@@ -92,6 +92,7 @@ final class RoleChanges {
         state.beginEpoch(leadership, assignment.owner().nowMs());
         restore.onLeaderEpoch();
         if (leadership.isLeader()) {
+            partition.keepForUnknownReaders();
             repair.onBecomeLeader();
             appends.endOldTransactions();
         }

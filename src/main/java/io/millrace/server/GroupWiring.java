@@ -38,6 +38,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.RestoreHold;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.partition.service.ReaderPositions;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
@@ -150,7 +151,7 @@ final class GroupWiring {
         return hosting.directory();
     }
 
-    GroupService service(ClusterView cluster) {
-        return new HostedGroupService(hosting.directory(), cluster);
+    GroupService service(ClusterView cluster, ReaderPositions positions) {
+        return new HostedGroupService(hosting.directory(), cluster, positions);
     }
 }

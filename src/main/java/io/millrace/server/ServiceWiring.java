@@ -55,6 +55,7 @@ import io.millrace.partition.service.HostedProducerStateService;
 import io.millrace.partition.service.InternalAppends;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReadSource;
+import io.millrace.partition.service.ReaderPositions;
 import io.millrace.partition.service.RemoteRangeDeletions;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.service.ScheduleValidator;
@@ -144,7 +145,9 @@ final class ServiceWiring {
                 commands, decisions, cluster, config, views, topicSpace::retentionWarning, brokenLinks);
         RoutedAppends internalAppends = internalAppends(peers);
         new AuditLogWiring(broker, auditLog).start(internalAppends, internalTopics);
-        GroupService groups = coordinators.groups().service(cluster);
+        ReaderPositions positions = new ReaderPositions(broker.nodeId(), hosted, cluster, peers);
+        broker.steps().done("the reports of reader positions", positions.start(broker.vertx())::run);
+        GroupService groups = coordinators.groups().service(cluster, positions);
         LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, leadership, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
         ShareProgress shares = extensions.find(ShareProgress.class).orElse(ShareProgress.UNAVAILABLE);

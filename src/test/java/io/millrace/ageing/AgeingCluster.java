@@ -44,6 +44,7 @@ final class AgeingCluster implements AutoCloseable {
     private static final String SETTINGS = """
             log.wal.bytes=1048576
             log.retention.check.interval.ms=1000
+            log.retention.reader.grace.ms=1000
             log.segment.delete.delay.ms=1000
             log.cleaner.backoff.ms=500
             log.scrub.interval.ms=60000

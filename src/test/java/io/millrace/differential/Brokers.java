@@ -74,7 +74,9 @@ final class Brokers implements AutoCloseable {
     }
 
     private FatJarNode newMillrace() throws IOException {
-        return new FatJarNode(Files.createTempDirectory(home, "millrace"), settings);
+        Map<String, String> ownSettings = new HashMap<>(settings);
+        ownSettings.put("log.retention.reader.grace.ms", "0"); // Kafka's retention waits for no reader.
+        return new FatJarNode(Files.createTempDirectory(home, "millrace"), ownSettings);
     }
 
     /** Continues with empty brokers, because the groups and transactional IDs of finished sequences accumulate. */

@@ -48,6 +48,7 @@ public final class PowerCuts {
     private static final String[] CONFIG = {
         "log.wal.bytes", "1048576",
         "log.retention.check.interval.ms", "500",
+        "log.retention.reader.grace.ms", "0",
         "log.cleaner.backoff.ms", "200",
         "log.flush.offset.checkpoint.interval.ms", "500",
         "log.segment.delete.delay.ms", "100",

@@ -21,6 +21,7 @@ import io.millrace.model.read.GroupRead;
 import io.millrace.model.read.HttpGroupRead;
 import io.millrace.model.read.HttpRead;
 import io.millrace.model.read.MirrorRead;
+import io.millrace.model.read.Replay;
 import io.millrace.model.read.ReplicaRead;
 import io.millrace.model.read.SearchRead;
 import io.millrace.model.read.ShareRead;
@@ -84,6 +85,7 @@ final class Actions {
     private static final List<Listed> READS = List.of(
             new Listed("replicas", 100, 2, new ReplicaRead()),
             new Listed("group", 25, 2, new GroupRead()),
+            new Listed("replay", 20, 1, new Replay()),
             new Listed("share", 25, 2, new ShareRead("none")),
             new Listed("share-by-key", 20, 2, new ShareRead("key")),
             new Listed("redrive", 20, 3, new Redrive()),

@@ -16,6 +16,7 @@ import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
@@ -63,7 +64,8 @@ class PartitionOwnerTest {
                 new QueueBudget(10, 1 << 20),
                 owner,
                 new PartitionLeadership(1, new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1))),
-                List.of());
+                List.of(),
+                new ReaderHold(0, SystemClock.INSTANCE));
     }
 
     @AfterEach

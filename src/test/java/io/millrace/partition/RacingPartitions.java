@@ -13,6 +13,7 @@ import io.millrace.log.recovery.LogLoader;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.Completions;
@@ -56,7 +57,12 @@ public final class RacingPartitions {
                     LogLoader.create(environment, name, TOPIC, root.resolve(name.toString()), TopicConfig.defaults());
             PartitionRegistration registration = new PartitionRegistration(index, 1, 0, 0, List.of(1), List.of(1));
             partitions.add(new HostedPartition(
-                    log, new QueueBudget(100, 1 << 20), owner, new PartitionLeadership(1, registration), List.of()));
+                    log,
+                    new QueueBudget(100, 1 << 20),
+                    owner,
+                    new PartitionLeadership(1, registration),
+                    List.of(),
+                    new ReaderHold(0, clock)));
         }
         hosted.add(TOPIC, partitions);
     }

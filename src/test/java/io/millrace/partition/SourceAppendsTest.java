@@ -26,6 +26,7 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
@@ -100,7 +101,8 @@ class SourceAppendsTest {
                         new PartitionRegistration(0, 1, LEADER_EPOCH, 0, List.of(1), List.of(1)),
                         MIRRORS.readOnlyError(ORDERS),
                         Optional.empty()),
-                List.of());
+                List.of(),
+                new ReaderHold(0, SystemClock.INSTANCE));
     }
 
     @AfterEach

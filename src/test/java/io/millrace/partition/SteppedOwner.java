@@ -13,6 +13,7 @@ import io.millrace.metadata.controller.proposal.IsrMember;
 import io.millrace.metadata.controller.proposal.IsrOutcome;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
@@ -85,7 +86,12 @@ final class SteppedOwner implements AutoCloseable {
 
     HostedPartition host(PartitionLog log, PartitionRegistration registration) throws IOException {
         HostedPartition hosted = new HostedPartition(
-                log, new QueueBudget(100, 1 << 20), owner, new PartitionLeadership(1, registration), List.of());
+                log,
+                new QueueBudget(100, 1 << 20),
+                owner,
+                new PartitionLeadership(1, registration),
+                List.of(),
+                new ReaderHold(0, clock));
         hosted.activate();
         return hosted;
     }

@@ -49,7 +49,14 @@ class PlanPropertyTest {
     private String topic = "";
 
     PlanPropertyTest(@TempDir Path dir) throws Exception {
-        nodes = new ThreeHttpNodes(dir, "log.retention.check.interval.ms", "100", "log.cleaner.backoff.ms", "50");
+        nodes = new ThreeHttpNodes(
+                dir,
+                "log.retention.check.interval.ms",
+                "100",
+                "log.retention.reader.grace.ms",
+                "0",
+                "log.cleaner.backoff.ms",
+                "50");
         http = nodes.http(0);
         topics = new RandomTopics(nodes);
     }

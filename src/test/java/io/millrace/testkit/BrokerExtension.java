@@ -21,6 +21,7 @@ public final class BrokerExtension implements ParameterResolver, AfterTestExecut
     private static final Namespace NAMESPACE = Namespace.create(BrokerExtension.class);
     private static final Map<String, String> QUICK_HOUSEKEEPING = Map.of(
             "log.retention.check.interval.ms", "200",
+            "log.retention.reader.grace.ms", "1000",
             "log.cleaner.backoff.ms", "200",
             "group.initial.rebalance.delay.ms", "100",
             "group.min.session.timeout.ms", "500",

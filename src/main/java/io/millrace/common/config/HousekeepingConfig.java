@@ -3,6 +3,7 @@ package io.millrace.common.config;
 /**
  * Typed configs for background log maintenance. Immutable.
  *
+ * @param readerGraceMs how long retention waits for an offset that a reader has used
  * @param cleanerBufferBytes the total size of the offset maps of all cleaner threads
  * @param cleanerBackoffMs the time between compaction passes
  * @param scrubIntervalMs the time between scans for corruption
@@ -10,6 +11,7 @@ package io.millrace.common.config;
  */
 public record HousekeepingConfig(
         long retentionCheckIntervalMs,
+        long readerGraceMs,
         long checkpointIntervalMs,
         int producerCheckIntervalMs,
         int cleanerThreads,
@@ -18,9 +20,18 @@ public record HousekeepingConfig(
         long scrubIntervalMs,
         long scrubBytesPerSecond,
         long backupMaxAgeMs) {
+    private static final long DEFAULT_READER_GRACE_MS = 900_000;
+
+    /** A very short check interval asks for prompt retention, so it also shortens the default grace period. */
+    private static final int MAX_DEFAULT_GRACE_CHECKS = 60;
+
     static HousekeepingConfig of(ConfigValues values) {
+        long checkMs = values.number("log.retention.check.interval.ms");
         return new HousekeepingConfig(
-                values.number("log.retention.check.interval.ms"),
+                checkMs,
+                values.optionalNumber("log.retention.reader.grace.ms")
+                        .orElse(MAX_DEFAULT_GRACE_CHECKS
+                                * Math.min(checkMs, DEFAULT_READER_GRACE_MS / MAX_DEFAULT_GRACE_CHECKS)),
                 values.integer("log.flush.offset.checkpoint.interval.ms"),
                 values.integer("producer.id.expiration.check.interval.ms"),
                 values.integer("log.cleaner.threads"),

@@ -90,7 +90,8 @@ final class ViewFetch {
                         (int) waitMs,
                         reads,
                         command.clientRack(),
-                        FetchPurpose.VIEW))
+                        FetchPurpose.VIEW,
+                        command.reader()))
                 .onComplete(this::filter, response::fail);
     }
 

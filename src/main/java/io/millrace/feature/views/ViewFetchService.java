@@ -6,6 +6,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ViewImage;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -110,7 +111,8 @@ final class ViewFetchService implements ViewReader {
                     LOOKAHEAD_MS,
                     List.of(read),
                     Optional.empty(),
-                    FetchPurpose.VIEW);
+                    FetchPurpose.VIEW,
+                    ReaderHold.MONITOR);
             context.runOnContext(_ -> fetch(command).onComplete(ended -> lookaheads.remove(read)));
         }
     }

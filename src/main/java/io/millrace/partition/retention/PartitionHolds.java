@@ -1,5 +1,7 @@
 package io.millrace.partition.retention;
 
+import static io.millrace.log.RetentionHold.OffsetRange.countBefore;
+
 import io.millrace.log.PartitionLog;
 import io.millrace.log.RetentionHold;
 import io.millrace.log.RetentionHold.OffsetRange;
@@ -120,12 +122,6 @@ public final class PartitionHolds {
     /** Returns the first {@link PartitionHold#liveRecords}. */
     public Optional<LiveRecords> liveRecords() {
         return holds.stream().flatMap(hold -> hold.liveRecords().stream()).findFirst();
-    }
-
-    private static int countBefore(List<OffsetRange> expired, long offset) {
-        return (int) expired.stream()
-                .takeWhile(segment -> segment.endOffset() <= offset)
-                .count();
     }
 
     private boolean isHoldMissing() {

@@ -1,6 +1,7 @@
 package io.millrace.partition.service;
 
 import io.millrace.common.TopicId;
+import io.millrace.partition.retention.ReaderHold;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param maxBytes the limit across all partitions; the first non-empty partition still returns one whole batch
  * @param clientRack the rack of a client that can fetch from followers (KIP-392), "" if unspecified; empty for a client
  *     that fetches only from leaders
+ * @param reader who fetches, for the {@link ReaderHold}
  */
 public record FetchCommand(
         FetchIsolation isolation,
@@ -19,7 +21,20 @@ public record FetchCommand(
         int maxWaitMs,
         List<PartitionRead> reads,
         Optional<String> clientRack,
-        FetchPurpose purpose) {
+        FetchPurpose purpose,
+        long reader) {
+
+    /** Creates a fetch for an anonymous reader. */
+    public FetchCommand(
+            FetchIsolation isolation,
+            int minBytes,
+            int maxBytes,
+            int maxWaitMs,
+            List<PartitionRead> reads,
+            Optional<String> clientRack,
+            FetchPurpose purpose) {
+        this(isolation, minBytes, maxBytes, maxWaitMs, reads, clientRack, purpose, ReaderHold.ANONYMOUS);
+    }
 
     /** Creates a fetch for a client. */
     public FetchCommand(
@@ -39,12 +54,12 @@ public record FetchCommand(
 
     /** Returns a copy with different partitions. */
     public FetchCommand withReads(List<PartitionRead> others) {
-        return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack, purpose);
+        return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack, purpose, reader);
     }
 
     /** Returns a copy that does not wait, for when there is already something to return. */
     public FetchCommand withoutWait() {
-        return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack, purpose);
+        return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack, purpose, reader);
     }
 
     /**

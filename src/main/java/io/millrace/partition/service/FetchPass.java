@@ -219,6 +219,7 @@ final class FetchPass {
             rejectPosition(hosted, snapshot, outOfRange(hosted, snapshot, read));
             return;
         }
+        hosted.onRead(command.reader(), read.offset());
         OptionalInt instead = asFollower ? OptionalInt.empty() : preferredReadReplica(hosted, snapshot, read);
         if (instead.isPresent() && !hosted.hasFollowerDeleted(instead.getAsInt(), read.offset())) {
             redirect(snapshot, instead.getAsInt());

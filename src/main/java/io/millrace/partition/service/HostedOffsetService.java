@@ -100,11 +100,13 @@ public final class HostedOffsetService implements OffsetService {
 
     private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
         PartitionSnapshot snapshot = hosted.snapshot();
-        long first = hosted.firstOffset();
-        Optional<RemoteLogRange> stored = hosted.remoteRange().filter(range -> range.contains(first));
-        if (query instanceof OffsetQuery.Earliest && readSource.isPresent() && stored.isPresent()) {
-            return remoteEpochAt(hosted, stored.get(), first)
-                    .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1))));
+        if (query instanceof OffsetQuery.Earliest) {
+            long first = hosted.readers().lookUpEarliest(hosted.firstOffset());
+            return hosted.remoteRange()
+                    .filter(range -> range.contains(first))
+                    .map(range -> remoteEpochAt(hosted, range, first)
+                            .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1)))))
+                    .orElseGet(() -> Future.succeededFuture(Outcome.done(at(hosted, first))));
         }
         if (query instanceof OffsetQuery.EarliestReadable readable) {
             long next = readSource
@@ -117,9 +119,17 @@ public final class HostedOffsetService implements OffsetService {
             return Future.succeededFuture(Outcome.done(edge.get()));
         }
         FetchIsolation isolation = isolationOf(query);
-        return isolation == FetchIsolation.LOG_END
+        Future<Outcome<TimestampOffset>> result = isolation == FetchIsolation.LOG_END
                 ? find(hosted, query, snapshot)
                 : HighWatermarkWait.awaitCatchUp(vertx, hosted).compose(caughtUp -> find(hosted, query, caughtUp));
+        return result.map(outcome -> {
+            if (query instanceof OffsetQuery.AtTimestamp
+                    && outcome instanceof Outcome.Done<TimestampOffset>(TimestampOffset found)
+                    && found.offset() >= 0) {
+                hosted.readers().onLookup(found.offset());
+            }
+            return outcome;
+        });
     }
 
     /** The local log knows only the leader epochs of local records. */
@@ -134,7 +144,7 @@ public final class HostedOffsetService implements OffsetService {
     private static Optional<TimestampOffset> boundaryOffset(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
         Optional<RemoteLogRange> range = hosted.remoteRange();
-        if (query instanceof OffsetQuery.Earliest) {
+        if (query instanceof OffsetQuery.LogStart) {
             return Optional.of(at(hosted, hosted.firstOffset()));
         }
         if (query instanceof OffsetQuery.EarliestLocal) {

@@ -9,8 +9,11 @@ import io.vertx.core.Future;
 public interface OffsetService {
     /** The lookups that a ListOffsets request supports. */
     sealed interface OffsetQuery {
-        /** The first readable offset, local or remote. */
+        /** The offset at which a new reader starts, local or remote. Retention keeps it for the readers' grace period. */
         record Earliest() implements OffsetQuery {}
+
+        /** The first readable offset. It is before {@link Earliest} while expired records wait for other readers. Not sent to other brokers. */
+        record LogStart() implements OffsetQuery {}
 
         /** The first offset in the leader's local log. */
         record EarliestLocal() implements OffsetQuery {}

@@ -14,8 +14,13 @@ final class Saturation {
     private static final int RECORD_BYTES = 10_000;
 
     /** With {@link #TOPIC_CONFIGS}, keeps the disk from filling up. */
-    private static final Map<String, String> BROKER_CONFIGS =
-            Map.of("log.retention.check.interval.ms", "2000", "log.segment.delete.delay.ms", "1000");
+    private static final Map<String, String> BROKER_CONFIGS = Map.of(
+            "log.retention.check.interval.ms",
+            "2000",
+            "log.retention.reader.grace.ms",
+            "0",
+            "log.segment.delete.delay.ms",
+            "1000");
 
     private static final Map<String, String> TOPIC_CONFIGS =
             Map.of("segment.bytes", "16777216", "retention.bytes", "33554432");

@@ -63,10 +63,16 @@ class BackupModelIT {
         try (FatJarNode node = new FatJarNode(
                 home,
                 SmallInternalTopics.and(Map.of(
-                        "log.dirs", home.resolve("a") + "," + home.resolve("b"),
-                        "log.cleaner.backoff.ms", "50",
-                        "log.retention.check.interval.ms", "50",
-                        "log.segment.delete.delay.ms", "0")))) {
+                        "log.dirs",
+                        home.resolve("a") + "," + home.resolve("b"),
+                        "log.cleaner.backoff.ms",
+                        "50",
+                        "log.retention.check.interval.ms",
+                        "50",
+                        "log.retention.reader.grace.ms",
+                        "0",
+                        "log.segment.delete.delay.ms",
+                        "0")))) {
             node.start();
             for (String topic : Workload.TOPICS) {
                 Backups.createTopic(

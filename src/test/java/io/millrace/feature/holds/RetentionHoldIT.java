@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("root")
 class RetentionHoldIT {
-    private static final Map<String, String> FAST_RETENTION = Map.of("log.retention.check.interval.ms", "200");
+    private static final Map<String, String> FAST_RETENTION =
+            Map.of("log.retention.check.interval.ms", "200", "log.retention.reader.grace.ms", "0");
 
     @Test
     @RequiresFeature("queues")

@@ -36,6 +36,9 @@ public final class Brokers implements AutoCloseable {
     /** The broker of a cluster that does not compact, so that replicas differ as they do when a cleaner is busy. */
     public static final int WITHOUT_CLEANER = 1;
 
+    /** The default for the retention check interval of these brokers. */
+    public static final Duration READER_GRACE = Duration.ofSeconds(18);
+
     private static final int STORE_ROUND_TRIP_MS = 80;
     private static final int MAX_THREAD_DUMPS = 2;
 

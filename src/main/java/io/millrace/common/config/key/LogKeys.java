@@ -81,6 +81,15 @@ final class LogKeys {
                         atLeast(1),
                         "The interval at which the broker checks for segments that have exceeded their retention."),
                 broker(
+                                "log.retention.reader.grace.ms",
+                                LONG,
+                                "0",
+                                atLeast(0),
+                                "How long retention waits for an offset that was fetched, committed or looked up. Readers keep"
+                                        + " an expired record for at most four times as long. If 0, retention waits for no reader."
+                                        + " The default is 15 minutes, or 60 times log.retention.check.interval.ms if that is less.")
+                        .withoutDefault(),
+                broker(
                         "log.flush.offset.checkpoint.interval.ms",
                         INT,
                         "5000",

@@ -2,6 +2,7 @@ package io.millrace.coordinator.group.service;
 
 import io.millrace.common.InternalGroups;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.vertx.core.Future;
@@ -18,6 +19,9 @@ public interface GroupService {
 
     /** Lists the groups that this broker coordinates. Fails while any shard is loading. */
     Future<Outcome<ListGroups.Reply>> list(ListGroups command);
+
+    /** Makes retention wait for a share group's new start offset, as it does for a committed offset. */
+    default void onShareOffsetReset(String groupId, TopicPartition partition, long offset) {}
 
     /** Returns the service for the broker's own commands, which may also change {@link InternalGroups}. */
     default GroupService internal() {

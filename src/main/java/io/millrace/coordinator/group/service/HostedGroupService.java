@@ -4,9 +4,12 @@ import io.millrace.common.InternalGroups;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
@@ -14,6 +17,7 @@ import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.service.ReaderPositions;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,21 +27,24 @@ import java.util.Optional;
 public final class HostedGroupService implements GroupService {
     private final CoordinatorDirectory<GroupEvent> shards;
     private final ClusterView cluster;
+    private final ReaderPositions positions;
     private final boolean internal;
 
-    public HostedGroupService(CoordinatorDirectory<GroupEvent> shards, ClusterView cluster) {
-        this(shards, cluster, false);
+    public HostedGroupService(CoordinatorDirectory<GroupEvent> shards, ClusterView cluster, ReaderPositions positions) {
+        this(shards, cluster, positions, false);
     }
 
-    private HostedGroupService(CoordinatorDirectory<GroupEvent> shards, ClusterView cluster, boolean internal) {
+    private HostedGroupService(
+            CoordinatorDirectory<GroupEvent> shards, ClusterView cluster, ReaderPositions positions, boolean internal) {
         this.shards = shards;
         this.cluster = cluster;
+        this.positions = positions;
         this.internal = internal;
     }
 
     @Override
     public GroupService internal() {
-        return new HostedGroupService(shards, cluster, true);
+        return new HostedGroupService(shards, cluster, positions, true);
     }
 
     @Override
@@ -49,11 +56,36 @@ public final class HostedGroupService implements GroupService {
         }
         Optional<CoordinatorShard<GroupEvent>> shard = shardOf(groupId);
         return shard.isPresent()
-                ? shard.get().submit(command)
+                ? shard.get().submit(command).map(outcome -> reportOffsets(command, outcome))
                 : Future.succeededFuture(Outcome.refused(
                         Reason.NOT_COORDINATOR,
                         "This broker is not the coordinator of group '" + groupId
                                 + "'. Rediscover the coordinator and retry."));
+    }
+
+    /** Makes retention wait for the offsets that a command has stored. */
+    private <R> Outcome<R> reportOffsets(GroupCommand<R> command, Outcome<R> outcome) {
+        Object reply = outcome instanceof Outcome.Done<R> done ? done.value() : outcome;
+        if (command instanceof OffsetCommit commit && reply instanceof OffsetCommit.Reply stored) {
+            for (int index = 0; index < commit.offsets().size(); index++) {
+                OffsetCommit.PartitionOffset offset = commit.offsets().get(index);
+                if (stored.partitions().get(index).error().isEmpty()) {
+                    positions.addCommitted(commit.groupId(), offset.partition(), offset.offset());
+                }
+            }
+            if (commit.generationId() < 0 && commit.transaction().isEmpty()) {
+                positions.sendNow();
+            }
+        } else if (command instanceof SkipRecords skip && reply instanceof SkipRecords.Reply stored) {
+            positions.addCommitted(skip.groupId(), skip.partition(), stored.offset());
+        }
+        return outcome;
+    }
+
+    @Override
+    public void onShareOffsetReset(String groupId, TopicPartition partition, long offset) {
+        positions.addCommitted(groupId, partition, offset);
+        positions.sendNow();
     }
 
     private Optional<CoordinatorShard<GroupEvent>> shardOf(String groupId) {

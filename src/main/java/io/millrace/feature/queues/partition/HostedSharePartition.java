@@ -216,7 +216,7 @@ final class HostedSharePartition {
 
     /** Looks up the log start offset and fails the jobs that retention has deleted. */
     Future<Outcome<Long>> syncLogStart() {
-        return find(new OffsetQuery.Earliest())
+        return find(new OffsetQuery.LogStart())
                 .map(found -> found.map(start -> {
                     partition.setLimits(limits(host.config()));
                     logStartsAt(start.offset());

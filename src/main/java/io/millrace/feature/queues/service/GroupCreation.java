@@ -4,6 +4,7 @@ import io.millrace.common.InternalGroups;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.GroupCommand;
@@ -28,6 +29,11 @@ public record GroupCreation(BrokerServices services, GroupDefaults defaults) imp
     /** The errors that a retry does not resolve. */
     private static final Set<Reason> REJECTIONS = Set.of(
             Reason.GROUP_MAX_SIZE_REACHED, Reason.INVALID_REQUEST, Reason.INVALID_CONFIG, Reason.POLICY_VIOLATION);
+
+    @Override
+    public void onShareOffsetReset(String groupId, TopicPartition partition, long offset) {
+        services.groups().onShareOffsetReset(groupId, partition, offset);
+    }
 
     @Override
     public <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command) {

@@ -146,6 +146,7 @@ public final class ShareOffsets implements ShareStartOffsets {
                                     .onSuccess(refusal -> {
                                         answers.put(partition, refusal);
                                         if (refusal.isEmpty()) {
+                                            groups.onShareOffsetReset(groupId, partition, offset);
                                             moved.add(new SharedTopic(
                                                     topicId, partition.topic(), List.of(partition.partition())));
                                         }

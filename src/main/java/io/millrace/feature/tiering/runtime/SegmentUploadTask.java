@@ -296,9 +296,11 @@ final class SegmentUploadTask {
                 .map(segment -> new OffsetRange(segment.baseOffset(), segment.endOffset(), segment.recordBytes()))
                 .toList();
         int count = remoteHold.deletableCount(expired, tieringContext.clock().nowMs());
-        return count == expired.size()
-                ? start
-                : count == 0 ? before : expired.get(count - 1).endOffset();
+        if (all.isEmpty()) {
+            return before; // Local retention decides for the readers.
+        }
+        long keptFrom = hosted.readers().release(before, start, OffsetRange.endOfFirst(count, expired), true);
+        return Math.max(before, OffsetRange.endOfFirst(OffsetRange.countBefore(expired, keptFrom), expired));
     }
 
     private Future<Void> write(ManifestTracker book, Draft draft) {

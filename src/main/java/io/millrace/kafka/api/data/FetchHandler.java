@@ -5,6 +5,7 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.monitoring.clients.TopicActivity;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -121,7 +122,8 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 Math.max(0, request.maxWaitMs()),
                 reads,
                 context.apiVersion() >= RACK_SINCE ? Optional.of(request.rackId()) : Optional.empty(),
-                purpose(context));
+                purpose(context),
+                isLagCheck(context) ? ReaderHold.MONITOR : ReaderHold.readerId(context.clientAddress()));
         Future<List<Outcome<FetchedPartition>>> outcomes = reads.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : service.fetch(context.access(), session.usesTopicIds(), targets, command);
@@ -131,9 +133,13 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         });
     }
 
+    private static boolean isLagCheck(RequestContext context) {
+        return context.clientId().equals(TopicActivity.LAG_CHECK_CLIENT_ID);
+    }
+
     /** kafka-python before 2.0.3 does not know control batches. Only its default client ID identifies it. */
     private static FetchPurpose purpose(RequestContext context) {
-        if (context.clientId().equals(TopicActivity.LAG_CHECK_CLIENT_ID)) {
+        if (isLagCheck(context)) {
             return FetchPurpose.VIEW; // Like a view's scan, a lag check is not counted as a read.
         }
         return context.apiVersion() <= OLD_KAFKA_PYTHON_VERSION

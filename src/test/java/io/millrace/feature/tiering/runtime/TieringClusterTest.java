@@ -18,6 +18,7 @@ import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -83,6 +84,7 @@ class TieringClusterTest {
     private void start(String retentionBytes) throws IOException {
         Map<String, String> settings = new HashMap<>(StoreServer.settings(store.url()));
         settings.put("log.retention.check.interval.ms", "50");
+        settings.put("log.retention.reader.grace.ms", "900000");
         settings.put("replica.lag.time.max.ms", "1000");
         nodes = new ReplicatedNodes(
                 directory,
@@ -190,6 +192,23 @@ class TieringClusterTest {
                         .reads()
                         .offsetForTimestamp(leader(), leader().remoteRange().orElseThrow(), 1, first)))
                 .hasValueSatisfying(found -> assertThat(found.offset()).isEqualTo(first));
+    }
+
+    @Test
+    void keepsRemoteSegmentsButNoLocalOnesForAReader() throws IOException {
+        start("60000");
+        write(1);
+        leader().onRead(ReaderHold.readerId("replay"), 30);
+
+        write(149);
+
+        Await.until(
+                "only the objects before the reader are gone",
+                () -> segments(0) < 2
+                        && leader().firstOffset() > 0
+                        && leader().log().logStartOffset() > 100);
+        assertThat(leader().firstOffset()).isLessThanOrEqualTo(30);
+        assertThat(readFrom(30)).containsAllEntriesOf(acknowledged.tailMap(30L));
     }
 
     private int valueBytesFrom(long offset) {
