@@ -93,6 +93,21 @@ class HttpWorkbenchTest {
     }
 
     @Test
+    void exportsWholeFieldsAndShortensThemOnlyForDisplay() {
+        http.createTopic("notes", 1);
+        String note = "=" + "\u00e9".repeat(900);
+        produce("notes", "json", "{\"value\":{\"note\":\"" + note + "\"}}");
+
+        Answer found = http.get("/topics/notes/search?fields=value.note");
+        Answer table = http.get("/topics/notes/search?export=true&format=csv&fields=value.note");
+
+        assertThat(events(found, "match").get(0).getJsonArray("fields").getString(0))
+                .hasSize(202)
+                .endsWith("\u00e9\u2026");
+        assertThat(table.body()).contains(",'" + note + ",");
+    }
+
+    @Test
     void namesTheFieldThatNoRecordHad() {
         http.createTopic("spelt", 1);
         produce("spelt", "json", "{\"value\":{\"city\":\"Oslo\"}}");

@@ -61,9 +61,8 @@ public final class CsvLine implements MatchWriter {
         if (fields.isEmpty()) {
             line.add(cell(text(record.value())));
         }
-        fields.forEach(field -> line.add(cell(field.extract(record.key(), record.value())
-                .map(CsvLine::unquote)
-                .orElse(""))));
+        FieldPath.read(fields, record)
+                .forEach(field -> line.add(cell(field.map(FieldValue::text).orElse(""))));
         StringJoiner headers = new StringJoiner("; ");
         for (RecordHeader header : record.headers()) {
             headers.add(header.key() + "=" + text(header.value()));
@@ -77,15 +76,6 @@ public final class CsvLine implements MatchWriter {
 
     private static String text(@Nullable ByteBuffer payload) {
         return Payloads.text(payload, PayloadFormat.of(payload), Integer.MAX_VALUE);
-    }
-
-    /** Unquotes a JSON string, and returns any other value unchanged. */
-    private static String unquote(String json) {
-        try (var parser = RecordJson.JSON.createParser(json)) {
-            return json.startsWith("\"") && parser.nextToken() != null ? parser.getText() : json;
-        } catch (java.io.IOException cut) {
-            return json;
-        }
     }
 
     /**

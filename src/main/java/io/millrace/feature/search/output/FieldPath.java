@@ -1,19 +1,15 @@
 package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import io.millrace.filter.Payloads;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The path of a key or value field in filter syntax, such as {@code value.customer["first name"]} or {@code
@@ -23,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldPath(String text, boolean isKey, List<Object> steps) {
     private static final int MAX_PATHS = 50;
-    private static final int MAX_TEXT_BYTES = 400;
     private static final Pattern STEP =
             Pattern.compile("\\.([A-Za-z_][A-Za-z0-9_]*)|\\[(\\d{1,9})]|\\[(\"(?:[^\"\\\\]|\\\\.)*\")]");
 
@@ -79,67 +74,22 @@ public record FieldPath(String text, boolean isKey, List<Object> steps) {
                         + " key or value fields, such as value.price,value[\"first name\"].");
     }
 
-    /** Returns the field's JSON in a record, truncated if it is long, or empty if the record has no such field. */
-    Optional<String> extract(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
-        ByteBuffer payload = isKey ? key : value;
-        if (payload == null) {
-            return Optional.empty();
-        }
-        byte[] bytes = Payloads.bytes(payload);
-        try (JsonParser parser = RecordJson.JSON.createParser(bytes)) {
-            parser.nextToken();
-            for (Object step : steps) {
-                boolean found = step instanceof String name ? toField(parser, name) : toElement(parser, (Integer) step);
-                if (!found) {
-                    return Optional.empty();
-                }
-            }
-            return Optional.of(textOf(parser, bytes));
-        } catch (IOException notJson) {
-            return Optional.empty();
-        }
+    /** Returns the value of each path in a record, which is empty if the record has no such field. */
+    static List<Optional<FieldValue>> read(List<FieldPath> paths, CandidateRecord record) {
+        Optional<FieldValue> key = paths.stream().anyMatch(FieldPath::isKey)
+                ? FieldValue.of(record.key(), record.keyHistory())
+                : Optional.empty();
+        Optional<FieldValue> value = paths.stream().allMatch(FieldPath::isKey)
+                ? Optional.empty()
+                : FieldValue.of(record.value(), record.valueHistory());
+        return paths.stream().map(path -> path.in(path.isKey ? key : value)).toList();
     }
 
-    private static boolean toField(JsonParser parser, String name) throws IOException {
-        if (parser.currentToken() != JsonToken.START_OBJECT) {
-            return false;
+    private Optional<FieldValue> in(Optional<FieldValue> payload) {
+        Optional<FieldValue> found = payload;
+        for (Object step : steps) {
+            found = found.flatMap(parent -> parent.child(step));
         }
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            boolean found = parser.currentName().equals(name);
-            parser.nextToken();
-            if (found) {
-                return true;
-            }
-            parser.skipChildren();
-        }
-        return false;
-    }
-
-    private static boolean toElement(JsonParser parser, int place) throws IOException {
-        if (parser.currentToken() != JsonToken.START_ARRAY) {
-            return false;
-        }
-        for (int index = 0; parser.nextToken() != JsonToken.END_ARRAY; index++) {
-            if (index == place) {
-                return true;
-            }
-            parser.skipChildren();
-        }
-        return false;
-    }
-
-    private static String textOf(JsonParser parser, byte[] bytes) throws IOException {
-        if (parser.currentToken().isNumeric()) {
-            return parser.getText();
-        }
-        int begin = (int) parser.currentTokenLocation().getByteOffset();
-        parser.skipChildren();
-        parser.finishToken();
-        int end = (int) parser.currentLocation().getByteOffset();
-        if (end - begin <= MAX_TEXT_BYTES) {
-            return new String(bytes, begin, end - begin, StandardCharsets.UTF_8);
-        }
-        ByteBuffer beginning = ByteBuffer.wrap(bytes, begin, end - begin);
-        return Payloads.text(beginning, io.millrace.filter.PayloadFormat.TEXT, MAX_TEXT_BYTES) + "…";
+        return found;
     }
 }

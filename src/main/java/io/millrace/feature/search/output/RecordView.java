@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordView extends RecordJson {
     private static final int SHORT_DIVISOR = 4;
     private static final int MAX_HEADERS = 100;
+    private static final int MAX_FIELD_BYTES = 400;
 
     private final int maxPayloadBytes;
     private final int maxHeaders;
@@ -85,11 +86,16 @@ public final class RecordView extends RecordJson {
         }
         if (!extractedFields.isEmpty()) {
             json.writeArrayFieldStart("fields");
-            for (FieldPath field : extractedFields) {
-                json.writeString(field.extract(record.key(), record.value()).orElse(null));
+            for (Optional<FieldValue> field : FieldPath.read(extractedFields, record)) {
+                json.writeString(field.map(RecordView::shortened).orElse(null));
             }
             json.writeEndArray();
         }
+    }
+
+    private static String shortened(FieldValue field) {
+        return Payloads.text(field.json(), PayloadFormat.JSON, MAX_FIELD_BYTES)
+                + (field.json().remaining() > MAX_FIELD_BYTES ? "…" : "");
     }
 
     private static void payload(JsonGenerator json, String field, @Nullable ByteBuffer payload, int maxBytes)

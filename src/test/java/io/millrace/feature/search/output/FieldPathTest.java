@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.records.OutgoingRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FieldPathTest {
@@ -19,20 +21,41 @@ class FieldPathTest {
                     .getBytes(StandardCharsets.UTF_8));
 
     private static String in(String path) {
-        return FieldPath.parseAll(path).get(0).extract(null, VALUE).orElse("nothing");
+        return in(path, VALUE);
+    }
+
+    private static String in(String path, ByteBuffer value) {
+        var record = new OutgoingRecord("t", 0, 0, 0, null, value, List.of());
+        return FieldPath.read(FieldPath.parseAll(path), record)
+                .get(0)
+                .map(FieldValue::text)
+                .orElse("nothing");
     }
 
     @Test
     void tellsWhatIsThereAsItStands() {
         assertThat(in("value.n")).isEqualTo("9007199254740993");
-        assertThat(in("value.name")).isEqualTo("\"J\u00f6rg \\\"x\\\"\"");
+        assertThat(in("value.name")).isEqualTo("J\u00f6rg \"x\"");
         assertThat(in("value[\"first name\"]")).isEqualTo("1.10");
         assertThat(in("value.items[1].p")).isEqualTo("{\"a\" : [1,2]}");
         assertThat(in("value[\"a.b\"]")).isEqualTo("null");
         assertThat(in("value.items[7]")).isEqualTo("nothing");
         assertThat(in("value.name.more")).isEqualTo("nothing");
         assertThat(in("key.n")).isEqualTo("nothing");
-        assertThat(in("value.long")).hasSize(201).endsWith("\u00e9\u2026");
+        assertThat(in("value.long")).isEqualTo("\u00e9".repeat(900));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"a":{"b":1,"b":-2.50e3}}    | -2.50e3
+            {"a":{"b":1},"a":{"c":2}}    | nothing
+            {"a":{"b":1}} trailing       | nothing
+            {"a":{"b":1},                | nothing
+            {"a":[{"b":1}]}              | nothing
+            ' { "a" : { "b" : true } }' | true
+            """)
+    void readsAFieldAsAFilterDoes(String value, String expected) {
+        assertThat(in("value.a.b", StandardCharsets.UTF_8.encode(value))).isEqualTo(expected);
     }
 
     @Test
