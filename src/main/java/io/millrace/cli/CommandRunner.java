@@ -145,7 +145,7 @@ public final class CommandRunner {
         }
         LogLevel defaultLevel = startsBroker ? LogLevel.INFO : LogLevel.WARN;
         LogSettings.apply(logLevelOption(args).or(this::logLevelFromEnv).orElse(defaultLevel));
-        int exitCode = commandLine(args).execute(escapeOperands(args));
+        int exitCode = commandLine(args).execute(args);
         console.flush();
         return console.writeFailure()
                 .map(failure -> {
@@ -154,18 +154,6 @@ public final class CommandRunner {
                     return ExitCode.FAILED;
                 })
                 .orElse(exitCode);
-    }
-
-    /** Picocli would replace {@code @name} with the contents of that file even after {@code --}, such as in {@code curl -d @body}. */
-    private static String[] escapeOperands(String... args) {
-        String[] escaped = args.clone();
-        int delimiter = List.of(args).indexOf("--");
-        for (int index = delimiter + 1; delimiter >= 0 && index < args.length; index++) {
-            if (args[index].startsWith("@") && args[index].length() > 1) {
-                escaped[index] = "@" + args[index];
-            }
-        }
-        return escaped;
     }
 
     CommandLine commandLine(String... args) {
@@ -192,6 +180,7 @@ public final class CommandRunner {
         line.registerConverter(Path.class, PathText::parse);
         line.setOut(console.helpWriter());
         line.setErr(console.usageErrorWriter());
+        line.setExpandAtFiles(false); // Picocli would replace a value such as @ann with the words of that file.
         line.setUsageHelpAutoWidth(true);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         line.setCaseInsensitiveEnumValuesAllowed(true);
@@ -217,7 +206,7 @@ public final class CommandRunner {
     private int execute(ParseResult parsed) {
         boolean node = parsed.hasSubcommand()
                 && "start".equals(parsed.subcommand().commandSpec().name());
-        root.logLevel().ifPresent(LogSettings::apply); // It may have come from an argument file.
+        root.logLevel().ifPresent(LogSettings::apply);
         if (!node) { // The config loader reports those of a broker.
             DurationText.warnings(parsed).forEach(warning -> printError("Warning: " + warning));
         }

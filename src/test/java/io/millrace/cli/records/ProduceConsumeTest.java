@@ -138,6 +138,17 @@ class ProduceConsumeTest {
     }
 
     @Test
+    void producesAValueThatStartsWithAnAtSignAsTyped(@TempDir Path dir) throws IOException {
+        output("", "topic create typed-as-is -p 1");
+        String file = "@" + Files.writeString(dir.resolve("job.json"), "{\"to\": \"ann\"}");
+
+        output("", "produce typed-as-is " + file + " @@x ${sys:user.dir} \"quoted\" --key " + file);
+
+        assertThat(lines("consume typed-as-is --print key"))
+                .containsExactly(file + "\t" + file, file + "\t@@x", file + "\t${sys:user.dir}", file + "\t\"quoted\"");
+    }
+
+    @Test
     void doesNotClaimToProduceInvalidTextThatItRejects(@TempDir Path dir) throws IOException {
         Path file = Files.write(dir.resolve("latin"), new byte[] {'"', (byte) 0xe9, '"'});
 
