@@ -201,6 +201,26 @@ class StartScriptIT {
     }
 
     /** Returns the jar. */
+    @ParameterizedTest
+    @CsvSource({"'', [warning]", "-Xlog:gc:stderr, Using Serial"})
+    void keepsTheMessagesOfTheJvmOffStandardOutput(String given, String expected, @TempDir Path home) throws Exception {
+        install(home);
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "JAVA_TOOL_OPTIONS",
+                given,
+                "MILLRACE_EXTRA_JAVA_OPTS",
+                "-XX:MaxNewSize=1g -version");
+
+        try (ChildProcess script =
+                ChildProcess.start("millrace", List.of(home + "/bin/millrace", "version"), home, environment)) {
+            assertThat(script.awaitExit(Await.PATIENCE)).as(script.story()).isZero();
+            assertThat(script.stdout()).isEmpty();
+            assertThat(script.stderr()).contains("MaxNewSize", expected);
+        }
+    }
+
     private static Path install(Path home) throws IOException {
         Files.createDirectories(home.resolve("java/bin"));
         Files.writeString(home.resolve("java/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"25.0.1\"\n");
