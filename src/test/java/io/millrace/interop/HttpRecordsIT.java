@@ -65,7 +65,7 @@ class HttpRecordsIT {
         http.createTopic("to-kafka", 1);
 
         Answer answer = http.postKafka(
-                "/topics/to-kafka",
+                "/topics/to-kafka?allow_expired=true",
                 "json",
                 "{\"records\":[{\"key\":\"k\",\"value\":{\"n\":9007199254740993},\"timestamp\":1700000000123,"
                         + "\"headers\":[{\"key\":\"h\",\"value\":\"aGk=\"}]},{\"value\":null,\"key\":1}]}");

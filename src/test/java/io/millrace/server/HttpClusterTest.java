@@ -71,7 +71,7 @@ class HttpClusterTest {
         Await.until(
                 "all partitions take records",
                 () -> !http.get(0)
-                        .postKafka("/topics/" + topic, "json", body)
+                        .postKafka("/topics/" + topic + "?allow_expired=true", "json", body)
                         .body()
                         .contains("error_code"));
 

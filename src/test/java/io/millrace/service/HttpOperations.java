@@ -57,7 +57,7 @@ record HttpOperations(HttpProbe http) implements Operations {
                 .put("key_base64", base64(key))
                 .put("value_base64", base64(value));
         return verdict(http.post(
-                "/api/v1/topics/" + segment(topic) + "/batch",
+                "/api/v1/topics/" + segment(topic) + "/batch?allow_expired=true",
                 JsonObject.of("records", JsonArray.of(record)).encode()));
     }
 

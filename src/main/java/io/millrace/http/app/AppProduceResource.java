@@ -27,6 +27,7 @@ import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.ExpiryCheck;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.ProduceBatch;
 import io.millrace.http.records.RecordProducer;
@@ -90,8 +91,8 @@ public final class AppProduceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        UnaryOperator<RouteDeclaration> produces =
-                route -> route.application().headers(IDEMPOTENCY_KEY).query(ENCODE);
+        UnaryOperator<RouteDeclaration> produces = route ->
+                route.application().headers(IDEMPOTENCY_KEY).query(ENCODE).query(ExpiryCheck.ALLOW_EXPIRED);
         routes.post("/api/v1/topics/{topic}/records", onTopic(WRITE), "Produces one record")
                 .with(produces)
                 .description(
@@ -158,10 +159,20 @@ public final class AppProduceResource {
                             }
                             Future<Attempt> identified = key.map(present -> identify(request, topic, present, records))
                                     .orElse(Future.succeededFuture(Attempt.WITHOUT_KEY));
-                            return identified.compose(attempt -> encode(request, topic, records)
-                                    .compose(encoded -> append(topic, encoded, attempt))
-                                    .map(outcomes -> attempt.mark(ProduceStatus.reply(outcomes, body))));
+                            return identified
+                                    .map(attempt -> requireRetained(request, topic, records, attempt))
+                                    .compose(attempt -> encode(request, topic, records)
+                                            .compose(encoded -> append(topic, encoded, attempt))
+                                            .map(outcomes -> attempt.mark(ProduceStatus.reply(outcomes, body))));
                         }));
+    }
+
+    /** A retry gets the result of its first attempt, even if the records have expired since. */
+    private Attempt requireRetained(
+            ApiRequest request, TopicRegistration topic, List<IncomingRecord> records, Attempt attempt) {
+        producer.expiryCheck(topic, request.queryFlag(ExpiryCheck.ALLOW_EXPIRED.name()) || attempt.isRetry())
+                .require(records);
+        return attempt;
     }
 
     /** A timestamp in seconds would date its record to January 1970, and retention could delete it at once. */

@@ -21,6 +21,7 @@ import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.ExpiryCheck;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
@@ -68,6 +69,7 @@ public final class ProduceResource {
     public void addTo(RouteTable.Builder routes) {
         UnaryOperator<RouteDeclaration> produces = route -> RecordShapes.acceptsRecords(route)
                 .query(Param.flag("async", "Whether to respond before the records are written"))
+                .query(ExpiryCheck.ALLOW_EXPIRED)
                 .produces(MediaTypes.KAFKA_V2)
                 .returns(ProduceReply.class)
                 .status(ProduceReply.PARTIAL_STATUS)
@@ -196,6 +198,8 @@ public final class ProduceResource {
             ApiRequest request,
             boolean async,
             Promise<ApiReply> reply) {
+        producer.expiryCheck(topic, request.queryFlag(ExpiryCheck.ALLOW_EXPIRED.name()))
+                .require(records.records());
         Future<List<Outcome<RecordLocation>>> produced = producer.produce(topic, records.records());
         if (async) {
             reply.complete(ApiReply.noContent());

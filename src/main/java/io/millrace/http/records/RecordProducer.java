@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.TimestampRetention;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.cluster.LeaderFollowingAppends;
 import io.millrace.metadata.ClusterImage;
@@ -55,6 +56,10 @@ public final class RecordProducer {
      */
     public Future<List<Outcome<RecordLocation>>> produce(TopicRegistration topic, List<IncomingRecord> records) {
         return append(topic, batches(topic, records, Optional.empty()));
+    }
+
+    public ExpiryCheck expiryCheck(TopicRegistration topic, boolean allowsExpired) {
+        return new ExpiryCheck(TimestampRetention.of(topic.name(), configs.effective(topic)), clock, allowsExpired);
     }
 
     /** Partitions records and builds their batches. Every attempt with the same identity gets the same partitions. */

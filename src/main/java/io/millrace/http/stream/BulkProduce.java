@@ -10,12 +10,15 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.ExpiryCheck;
+import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Optional;
 
 /**
  * A streaming produce request in JSON Lines, with one record per line. The response has one line per record, in order,
@@ -32,6 +35,7 @@ final class BulkProduce {
     private final HttpServerResponse response;
     private final RecordProducer producer;
     private final TopicRegistration topic;
+    private final ExpiryCheck expiry;
     private final EmbeddedFormat format;
     private final HttpMemory memory;
     private final int maxLineBytes;
@@ -50,6 +54,7 @@ final class BulkProduce {
             HttpServerRequest request,
             RecordProducer producer,
             TopicRegistration topic,
+            ExpiryCheck expiry,
             EmbeddedFormat format,
             HttpMemory memory,
             int maxLineBytes) {
@@ -57,6 +62,7 @@ final class BulkProduce {
         this.response = request.response();
         this.producer = producer;
         this.topic = topic;
+        this.expiry = expiry;
         this.format = format;
         this.memory = memory;
         this.maxLineBytes = maxLineBytes;
@@ -133,7 +139,13 @@ final class BulkProduce {
     private void line(byte[] bytes, int from, int length, long number) {
         hasResults = true;
         try {
-            currentGroup.add(RecordParser.line(bytes, from, length, format, number), length);
+            IncomingRecord record = RecordParser.line(bytes, from, length, format, number);
+            Optional<Problem> expired = expiry.problemWith(record);
+            if (expired.isPresent()) {
+                currentGroup.add(expired.get());
+            } else {
+                currentGroup.add(record, length);
+            }
         } catch (RequestRejectedException refused) {
             currentGroup.add(refused.problem());
         }

@@ -8,12 +8,14 @@ import io.millrace.http.HttpMemory;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.proxy.ProduceReply;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.ExpiryCheck;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordShapes;
 import io.millrace.http.spec.Param;
@@ -48,6 +50,7 @@ public final class BulkResource {
                         "json",
                         "text",
                         "binary"))
+                .query(ExpiryCheck.ALLOW_EXPIRED)
                 .consumes(MediaTypes.NDJSON)
                 .accepts(RecordShapes.ProducerRecord.class)
                 .produces(MediaTypes.NDJSON)
@@ -66,6 +69,7 @@ public final class BulkResource {
                     "NDJSON supports only the json, binary and text formats. Send " + format + " records as "
                             + embedded.mediaType() + ".");
         }
+        boolean allowsExpired = new QueryParameters(context.queryParams()::get).flag(ExpiryCheck.ALLOW_EXPIRED.name());
         int reservedBytes = BulkProduce.reservedBytes(maxLineBytes);
         memory.reserveOrReject(reservedBytes);
         HttpServerRequest request = context.request().pause();
@@ -74,7 +78,14 @@ public final class BulkResource {
         Future.succeededFuture()
                 .compose(read -> topics.findOrCreate(name, () -> callerPermissions.requireCreation(name)))
                 .map(Problems::valueOf)
-                .map(topic -> new BulkProduce(request, producer, topic, embedded, memory, maxLineBytes))
+                .map(topic -> new BulkProduce(
+                        request,
+                        producer,
+                        topic,
+                        producer.expiryCheck(topic, allowsExpired),
+                        embedded,
+                        memory,
+                        maxLineBytes))
                 .onSuccess(stream -> {
                     context.put(StreamRoute.END, (Consumer<String>) stream::abortUnauthorized);
                     stream.begin(reservedBytes);

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the list of messages works with: fields, tables, time, records that go on to another topic, and those of the broker itself. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -105,6 +107,41 @@ class HttpWorkbenchTest {
                 .hasSize(202)
                 .endsWith("\u00e9\u2026");
         assertThat(table.body()).contains(",'" + note + ",");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a | /api/v1/topics/old-a/records?timestamp=1700000000000& | application/json | 1
+            b | /api/v1/topics/old-b/batch? | application/json | {"records":[RECORD]}
+            c | /topics/old-c? | application/vnd.kafka.json.v2+json | {"records":[RECORD]}
+            d | /topics/old-d/partitions/0? | application/vnd.kafka.json.v2+json | {"records":[RECORD]}
+            e | /topics/old-e? | application/x-ndjson | RECORD
+            """)
+    void storesARecordPastTheRetentionOnlyOnRequest(String name, String path, String type, String template) {
+        http.createTopic("old-" + name, 1);
+        String body = template.replace("RECORD", "{\"value\":1,\"timestamp\":1700000000000}");
+
+        Answer rejected = http.send("POST", path, type, body, "Accept", "*/*");
+        Answer allowed = http.send("POST", path + "allow_expired=true", type, body, "Accept", "*/*");
+
+        assertThat(rejected.body()).contains("retention of old-" + name, "allow_expired");
+        assertThat(allowed.body()).contains("\"offset\":0");
+    }
+
+    @Test
+    void copiesRecordsPastTheTargetsRetentionOnlyAfterTheirPlan() {
+        http.post("/admin/topics", "{\"topic_name\":\"archive\",\"configs\":{\"retention.ms\":\"-1\"}}");
+        http.createTopic("recent", 1);
+        produce("archive", "json", "{\"value\":1,\"timestamp\":1700000000000}");
+        String copy = "/topics/archive/send?target=recent&keep_time=true";
+
+        JsonObject stopped = last(http.post(copy, ""));
+        String planId = http.post(copy + "&dry_run=true", "").body().replaceFirst("(?s).*\\bid: (\\S+).*", "$1");
+        JsonObject confirmed = last(http.send("POST", copy, "application/json", "", "Last-Event-ID", planId));
+
+        assertThat(stopped.getString("message")).contains("offset 0", "retention of recent");
+        assertThat(stopped.getLong("stored")).isZero();
+        assertThat(confirmed.getLong("stored")).isOne();
     }
 
     @Test

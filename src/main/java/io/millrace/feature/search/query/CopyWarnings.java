@@ -1,5 +1,6 @@
 package io.millrace.feature.search.query;
 
+import io.millrace.common.config.TimestampRetention;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.service.ConfigService;
@@ -11,6 +12,7 @@ final class CopyWarnings {
     private final SendRequest request;
     private final TopicConfig source;
     private final TopicConfig target;
+    private final TimestampRetention retention;
     private final long nowMs;
     private long expired;
     private long bytes;
@@ -19,12 +21,13 @@ final class CopyWarnings {
         this.request = request;
         this.source = configs.effective(request.search().topic());
         this.target = configs.effective(request.target());
+        this.retention = TimestampRetention.of(request.target().name(), target);
         this.nowMs = nowMs;
     }
 
     void count(Match match) {
         bytes += match.json().length;
-        if (request.keepsTimestamp() && !target.logAppendTime() && nowMs - match.timestampMs() > retentionMs(target)) {
+        if (request.keepsTimestamp() && retention.hasExpired(match.timestampMs(), nowMs)) {
             expired++;
         }
     }

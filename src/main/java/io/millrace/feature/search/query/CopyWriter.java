@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.TimestampRetention;
 import io.millrace.feature.search.output.RecordBytes;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.Problem;
@@ -103,7 +104,36 @@ final class CopyWriter {
         if (lanes.size() > MAX_CACHED_LANES) {
             lanes.clear();
         }
-        return new Round(matches).run();
+        return expiryError(matches)
+                .<Future<List<Match>>>map(Future::failedFuture)
+                .orElseGet(() -> new Round(matches).run());
+    }
+
+    /** A caller that has an event ID has seen the warning of a dry run, or this error. */
+    private Optional<RequestRejectedException> expiryError(List<Match> matches) {
+        if (isResumed || request.dryRun() || !request.keepsTimestamp()) {
+            return Optional.empty();
+        }
+        var retention = TimestampRetention.of(
+                request.target().name(), dependencies.configs().effective(request.target()));
+        long nowMs = clock.nowMs();
+        return matches.stream()
+                .filter(match -> retention.hasExpired(match.timestampMs(), nowMs))
+                .findFirst()
+                .map(match -> failure(
+                        match,
+                        new Problem(
+                                ProblemCode.BAD_RECORD,
+                                retention.describe(match.timestampMs())
+                                        + " Raise the target's retention.ms, or omit keep_time. To continue anyway, send"
+                                        + " this event's ID in Last-Event-ID.")));
+    }
+
+    private static RequestRejectedException failure(Match match, Problem problem) {
+        return new RequestRejectedException(
+                problem.code(),
+                "Cannot copy the record at partition " + match.partition() + ", offset " + match.offset() + ": "
+                        + problem.detail());
     }
 
     /** Increases in the order in which a partition's records are copied. */
@@ -264,11 +294,7 @@ final class CopyWriter {
         }
 
         private RequestRejectedException failure(int index, Problem problem) {
-            Match match = matches.get(index);
-            return new RequestRejectedException(
-                    problem.code(),
-                    "Cannot copy the record at partition " + match.partition() + ", offset " + match.offset() + ": "
-                            + problem.detail());
+            return CopyWriter.failure(matches.get(index), problem);
         }
     }
 }
