@@ -151,7 +151,7 @@ public final class BrokerHttpClient {
         }
     }
 
-    /** Returns a client whose requests, including the response body, take at most this long by default. */
+    /** Returns a client that by default waits this long for a response, and for each part of its body. */
     public BrokerHttpClient withTimeout(Duration limit) {
         return new BrokerHttpClient(this, limit);
     }

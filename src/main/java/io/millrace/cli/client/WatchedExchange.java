@@ -7,11 +7,13 @@ import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.utils.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +61,7 @@ final class WatchedExchange {
     }
 
     /**
-     * The timeout of the request also covers the response body. The broker may give up, or be restarting, before a timeout that
+     * The timeout of the request also covers each pause in the response body. The broker may give up, or be restarting, before a timeout that
      * the user has set. The request is then repeated, if an outage explains the failure and nothing has changed.
      */
     HttpResponse<String> send(HttpRequest request, boolean changes, WaitPolicy policy)
@@ -131,8 +134,29 @@ final class WatchedExchange {
     }
 
     private CompletableFuture<HttpResponse<String>> start(HttpRequest request) {
-        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8))
-                .orTimeout(request.timeout().orElseThrow().toMillis(), TimeUnit.MILLISECONDS);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        AtomicLong progressMs = new AtomicLong(time.hiResClockMs());
+        CompletableFuture<HttpResponse<String>> response = client.sendAsync(
+                request,
+                head -> BodySubscribers.mapping(
+                        BodySubscribers.ofByteArrayConsumer(part -> {
+                            part.ifPresent(body::writeBytes);
+                            progressMs.set(time.hiResClockMs());
+                        }),
+                        end -> body.toString(StandardCharsets.UTF_8)));
+        failWithoutProgress(
+                response, progressMs, request.timeout().orElseThrow().toMillis());
+        return response;
+    }
+
+    private void failWithoutProgress(CompletableFuture<?> response, AtomicLong progressMs, long timeoutMs) {
+        long leftMs = progressMs.get() + timeoutMs - time.hiResClockMs();
+        if (leftMs <= 0) {
+            response.completeExceptionally(new TimeoutException());
+        } else if (!response.isDone()) {
+            CompletableFuture.delayedExecutor(Math.min(leftMs, CHECK_INTERVAL_MS), TimeUnit.MILLISECONDS)
+                    .execute(() -> failWithoutProgress(response, progressMs, timeoutMs));
+        }
     }
 
     /** Waits for the state of the cluster, or until {@code end} completes. */

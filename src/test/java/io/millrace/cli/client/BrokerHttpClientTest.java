@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -185,6 +186,23 @@ class BrokerHttpClientTest {
         });
 
         assertThat(client.get("/schema").getInteger("id")).isEqualTo(7);
+    }
+
+    @Test
+    void waitsForABodyThatKeepsArriving() throws Exception {
+        server.createContext("/slow", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                for (byte each : ("{\"id\":7" + " ".repeat(40) + "}").getBytes(UTF_8)) {
+                    exchange.getResponseBody().write(each);
+                    exchange.getResponseBody().flush();
+                    LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+                }
+            }
+        });
+
+        assertThat(client.withTimeout(Duration.ofSeconds(4)).get("/slow").getInteger("id"))
+                .isEqualTo(7);
     }
 
     @Test
