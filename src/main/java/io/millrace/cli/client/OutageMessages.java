@@ -7,6 +7,9 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Describes outages in the same words for all commands, whichever port they use. Stateless. */
 public final class OutageMessages {
+    public static final String THROTTLED =
+            "The broker throttles this client, so the command continues more slowly. For its quota, see 'millrace quota list'.";
+
     static final String SEE_STATUS = " See 'millrace cluster status'.";
 
     private OutageMessages() {}

@@ -199,9 +199,9 @@ public final class OutageWatch {
         return responses.map(BrokerProbe.Responses::received).orElse(Map.of());
     }
 
-    /** Returns the size of the largest batch that a topic accepts; empty if that is unknown. */
-    public Optional<Integer> maxMessageBytes(String topic) {
-        return cluster.flatMap(check -> probe(PROBE_TIMEOUT_MS, probe -> BatchLimit.read(probe, check, topic)))
+    /** Returns what a topic accepts and keeps; empty if that is unknown. */
+    public Optional<TopicLimits> limits(String topic) {
+        return cluster.flatMap(check -> probe(PROBE_TIMEOUT_MS, probe -> TopicLimits.read(probe, check, topic)))
                 .flatMap(limit -> limit);
     }
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -70,6 +71,12 @@ public final class ProducerOptions {
         // The client requires the delivery timeout to cover one request timeout plus the linger time.
         properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * timeoutMs);
         return properties;
+    }
+
+    /** Returns the delivery timeout and lifts it, for a command that applies it only to the time without progress. */
+    public static int takeDeliveryTimeoutMs(Map<String, Object> properties) {
+        String key = ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG;
+        return (Integer) ConfigDef.parseType(key, properties.put(key, Integer.MAX_VALUE), ConfigDef.Type.INT);
     }
 
     /** Fails for a transactional ID. The producer would reject the first record, and then wait a whole timeout for it when it closes. */

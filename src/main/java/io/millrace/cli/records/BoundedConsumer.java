@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer whose polls are limited in bytes. Kafka's client limits only their number of records, whatever their size
  * after decompression. Confined to its command.
  */
-final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
+public final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private static final int MAX_POLL_BYTES = 4 << 20;
 
     /** Without a group, closing only ends the fetch sessions, for which a frozen broker would delay it by 30 s. */
@@ -27,7 +27,7 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private final Values values;
     private final boolean hasGroup;
 
-    BoundedConsumer(Map<String, Object> properties) {
+    public BoundedConsumer(Map<String, Object> properties) {
         this(properties, new Values());
     }
 
@@ -41,6 +41,11 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         values.polledBytes = 0;
         return super.poll(timeout);
+    }
+
+    /** Ends later polls once their values have this size. */
+    public void limitPolls(long bytes) {
+        values.maxPollBytes = bytes;
     }
 
     /** Returns whether the consumer has received metadata since the last call. */
@@ -60,6 +65,7 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     /** If a deserializer fails, the poll returns the earlier records, and the next poll starts with the failed one. */
     private static final class Values implements Deserializer<byte[]>, ClusterResourceListener {
         private final AtomicBoolean hasNewMetadata = new AtomicBoolean();
+        private long maxPollBytes = MAX_POLL_BYTES;
         private long polledBytes;
 
         /** The consumer's background thread also calls this. */
@@ -70,7 +76,7 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
 
         @Override
         public byte @Nullable [] deserialize(String topic, byte @Nullable [] value) {
-            if (polledBytes >= MAX_POLL_BYTES) {
+            if (polledBytes >= maxPollBytes) {
                 throw new SerializationException("The poll is full.");
             }
             polledBytes += value == null ? 0 : value.length;

@@ -51,6 +51,11 @@ public final class ConsumeCommand implements Callable<Integer> {
     private static final int MAX_POLL_RECORDS = 5_000;
     private static final int ADDED_PARTITIONS_CHECK_MS = 15_000;
 
+    /** At 100 KB/s, a response arrives within the client's request timeout. A larger batch still arrives whole. */
+    private static final int MAX_FETCH_BYTES = 2 << 20;
+
+    private static final int SLOW_FETCH_TIMEOUT_MS = 600_000;
+
     private final Console console;
     private final RecordBuffer out;
     private final Clock clock;
@@ -276,6 +281,11 @@ public final class ConsumeCommand implements Callable<Integer> {
         defaults.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, transactions.isolationLevel());
         defaults.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, client.timeoutMs());
         defaults.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
+        defaults.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, MAX_FETCH_BYTES);
+        if (!follow && group.isEmpty()) {
+            // A timeout would restart a slow response. RangeConsumer ends a wait without progress.
+            defaults.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, SLOW_FETCH_TIMEOUT_MS);
+        }
         // A member keeps the default, because it must poll again in time however slowly its output is read.
         group.ifPresentOrElse(
                 id -> defaults.put(ConsumerConfig.GROUP_ID_CONFIG, id),

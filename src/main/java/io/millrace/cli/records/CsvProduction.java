@@ -9,7 +9,6 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
-import io.millrace.common.logging.ProducerErrorCapture;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.common.text.UnreadableTextException;
 import java.io.IOException;
@@ -18,15 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import org.apache.kafka.clients.producer.Producer;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Checks CSV input or produces its rows. Every failure states which rows were produced. Confined to its command. */
+/** Checks CSV input or produces its rows. Confined to its command. */
 final class CsvProduction {
     private static final int PREVIEW_ROWS = 5;
     private static final long PROGRESS_INTERVAL_MS = 5_000;
@@ -36,10 +34,21 @@ final class CsvProduction {
     private final CsvOptions options;
     private final CsvRecords.Target target;
     private final RecordTemplate template;
+    private final LongPredicate isSelected;
+    private final RetentionCheck retention;
     private long rows;
     private long blankRows;
 
-    CsvProduction(Console console, Clock clock, CsvOptions options, CsvRecords.Target target, RecordTemplate template) {
+    CsvProduction(
+            Console console,
+            Clock clock,
+            CsvOptions options,
+            CsvRecords.Target target,
+            RecordTemplate template,
+            LongPredicate isSelected,
+            RetentionCheck retention) {
+        this.isSelected = isSelected;
+        this.retention = retention;
         this.console = console;
         this.clock = clock;
         this.options = options;
@@ -53,12 +62,17 @@ final class CsvProduction {
      * @param encodes whether the values must fit a schema
      */
     void check(InputStream utf8, boolean dryRun, boolean encodes) {
+        long[] reportedMs = {clock.monotonicMs()};
         try {
-            forEachRow(utf8, "Checked", dryRun || encodes, (row, record) -> {
+            forEachRow(utf8, dryRun || encodes, (row, record) -> {
                 if (dryRun && rows < PREVIEW_ROWS) {
                     console.println(row.key().map(key -> key + " ").orElse("") + row.json());
                 }
-                return true;
+                if (clock.monotonicMs() - reportedMs[0] >= PROGRESS_INTERVAL_MS) {
+                    reportedMs[0] = clock.monotonicMs();
+                    console.printErr(
+                            "Checked " + DisplayFormat.count(rows + 1, "row") + ", up to line " + row.line() + ".");
+                }
             });
         } catch (CommandFailure invalid) {
             throw CommandFailure.failed(invalid.message() + " Nothing was produced.", invalid);
@@ -68,61 +82,29 @@ final class CsvProduction {
         }
     }
 
-    /** Produces the rows until one is invalid or fails, and prints the result. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback reports the result.
-    void produce(InputStream utf8, Producer<byte[], byte[]> producer, ProducerErrorCapture producerErrors) {
-        RowTracker tracker = new RowTracker();
-        Optional<CommandFailure> stop = Optional.empty();
-        try {
-            forEachRow(utf8, "Sent", true, (row, record) -> {
-                producer.send(record, tracker.callback(row.line()));
-                tracker.sent(row.line());
-                return tracker.firstFailure().isEmpty();
-            });
-        } catch (CommandFailure | KafkaException failure) {
-            stop = Optional.of(ClientErrors.explain(failure));
-        }
-        producer.flush();
-        Optional<CommandFailure> failure = tracker.firstFailure()
-                .map(first -> CommandFailure.failed(
-                        "Failed to produce the row on line " + first.line() + ". "
-                                + ClientErrors.explainSendFailure(first.cause(), producerErrors.last())
-                                        .message(),
-                        first.cause()));
-        if (failure.isPresent() || stop.isPresent()) {
-            CommandFailure cause = failure.isPresent() ? failure.get() : stop.orElseThrow();
-            throw CommandFailure.failed(cause.message() + " " + tracker.summary(), cause);
-        }
-        console.printlnAndFlush("Produced " + DisplayFormat.count(tracker.written(), "record") + " to "
-                + template.topic() + "." + skipped());
+    void produce(InputStream utf8, SendTracker tracker) {
+        forEachRow(utf8, true, (row, record) -> tracker.send(record, row.line()));
     }
 
-    private String skipped() {
+    /** Returns the sentence about blank rows, if there were any. */
+    String skipped() {
         return blankRows == 0 ? "" : " Skipped " + DisplayFormat.count(blankRows, "blank row") + ".";
     }
 
-    /** Passes each row to the action until it returns false. */
     private void forEachRow(
-            InputStream utf8,
-            String verb,
-            boolean needsStrings,
-            BiPredicate<CsvRecord, ProducerRecord<byte[], byte[]>> action) {
+            InputStream utf8, boolean needsStrings, BiConsumer<CsvRecord, ProducerRecord<byte[], byte[]>> action) {
         rows = 0;
-        long reportedMs = clock.monotonicMs();
         try {
             CsvRecords records = new CsvRecords(utf8, options, target);
             if (!needsStrings) {
                 records.omitStrings();
             }
             for (var row = records.next(); row.isPresent(); row = records.next()) {
-                if (!action.test(row.get(), record(row.get()))) {
-                    break;
-                }
-                rows++;
-                if (clock.monotonicMs() - reportedMs >= PROGRESS_INTERVAL_MS) {
-                    reportedMs = clock.monotonicMs();
-                    console.printErr(verb + " " + DisplayFormat.count(rows, "row") + ", up to line "
-                            + row.get().line() + ".");
+                if (isSelected.test(row.get().line())) {
+                    ProducerRecord<byte[], byte[]> record = record(row.get());
+                    retention.check(record, InputPlace.line(row.get().line()));
+                    action.accept(row.get(), record);
+                    rows++;
                 }
             }
             blankRows = records.blankRows();

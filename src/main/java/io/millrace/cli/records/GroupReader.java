@@ -70,6 +70,9 @@ final class GroupReader {
             }
             Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
             var records = RecordPolls.poll(consumer, watch);
+            if (records.isEmpty()) {
+                EmptyPollTimeout.warnIfThrottled(consumer, client);
+            }
             var marks = transactions.marks(records);
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 if (remaining > 0) {

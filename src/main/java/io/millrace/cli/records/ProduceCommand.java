@@ -1,8 +1,10 @@
 package io.millrace.cli.records;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ProducerOptions;
+import io.millrace.cli.client.TopicLimits;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.csv.CsvOptions;
 import io.millrace.cli.csv.CsvRecords;
@@ -20,13 +22,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -35,6 +39,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,6 +61,8 @@ public final class ProduceCommand implements Callable<Integer> {
 
     /** Long enough to fill a batch from a file. The end of the input does not wait for it. */
     private static final int LINGER_MS = 10;
+
+    private static final int DEFAULT_BATCH_LIMIT_BYTES = 1 << 20;
 
     private final Console console;
     private final Clock clock;
@@ -83,6 +90,15 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @Option(names = "--file", paramLabel = "file", description = "Read records from this file, one per line.")
     private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--lines",
+            paramLabel = "ranges",
+            converter = LineRanges.Converter.class,
+            description =
+                    "Produce only the records that start on these lines, such as 10-20,35-. After a failure, the error"
+                            + " gives the value with which to continue.")
+    private Optional<LineRanges> selectedLines = Optional.empty();
 
     @Mixin
     private InputText inputText = new InputText();
@@ -167,16 +183,9 @@ public final class ProduceCommand implements Callable<Integer> {
             check(recordHeaders);
             return ExitCode.OK;
         }
-        try (ProducerErrorCapture refusals = ProducerErrorCapture.listen()) {
-            if (csv.isEnabled()) {
-                sendCsv(recordHeaders, refusals);
-                return ExitCode.OK;
-            }
-            SendTracker sendTracker = new SendTracker(refusals);
-            send(recordHeaders, sendTracker);
-            sendTracker.requireNoFailure();
-            console.printlnAndFlush(
-                    "Produced " + DisplayFormat.count(sendTracker.written(), "record") + " to " + topic + ".");
+        try (ProducerErrorCapture refusals = ProducerErrorCapture.listen();
+                InputStream input = input()) {
+            send(input, recordHeaders, refusals);
         }
         return ExitCode.OK;
     }
@@ -187,42 +196,34 @@ public final class ProduceCommand implements Callable<Integer> {
                 .partitionCount(topic)
                 .orElseThrow(() -> Topics.unknownTopicError(topic, client.bootstrap())));
         RecordTemplate template = template(recordHeaders);
+        RetentionCheck retention = retentionCheck(Optional.empty());
         try (InputStream input = input()) {
             if (csv.isEnabled()) {
-                csvProduction(template, partitionCount).check(inputText.text(input), true, encode);
+                csvProduction(template, partitionCount, retention).check(inputText.text(input), true, encode);
             } else {
-                long count = forEachRecord(input, parser(template, partitionCount), record -> {});
+                long count = forEachRecord(input, parser(template, partitionCount), retention, (record, line) -> {});
                 console.println("Checked " + DisplayFormat.count(count, "record") + " for " + topic
                         + ". Nothing was produced.");
             }
         }
     }
 
-    private CsvProduction csvProduction(RecordTemplate template, int partitionCount) {
+    private CsvProduction csvProduction(RecordTemplate template, int partitionCount, RetentionCheck retention) {
         CsvRecords.Target target =
                 new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
-        return new CsvProduction(console, clock, csv, target, template);
+        return new CsvProduction(console, clock, csv, target, template, this::isSelected, retention);
     }
 
-    /** A regular file is read twice, so that nothing is produced from one with an invalid row. */
-    private void sendCsv(List<Header> recordHeaders, ProducerErrorCapture refusals) throws IOException {
-        try (InputStream input = input();
-                var producer = producer()) {
-            int partitionCount = requirePartition(producer);
-            CsvProduction production = csvProduction(template(recordHeaders), partitionCount);
-            if (file.filter(Files::isRegularFile).isPresent()) {
-                try (InputStream firstPass = input()) {
-                    production.check(inputText.text(firstPass), false, encode);
-                }
-            }
-            production.produce(inputText.text(input), producer, refusals);
-        }
+    private boolean isSelected(long line) {
+        return selectedLines.isEmpty() || selectedLines.get().contains(line);
     }
 
-    private Producer<byte[], byte[]> producer() {
-        Optional<Integer> batchLimit =
-                values.size() == 1 ? Optional.empty() : client.outages().maxMessageBytes(topic);
-        return new IsolatingProducer(properties(batchLimit), batchLimit);
+    /** @param limits empty if they were not read, or if the topic did not exist yet */
+    private RetentionCheck retentionCheck(Optional<TopicLimits> limits) {
+        boolean hasTimestamps = records || csv.isEnabled() || timestampMs.isPresent();
+        Optional<TopicLimits> current =
+                hasTimestamps ? limits.or(() -> client.outages().limits(topic)) : limits;
+        return new RetentionCheck(console, clock, topic, current.map(TopicLimits::retention), change.yes());
     }
 
     private RecordTemplate template(List<Header> recordHeaders) {
@@ -248,28 +249,93 @@ public final class ProduceCommand implements Callable<Integer> {
         };
     }
 
-    private void send(List<Header> recordHeaders, SendTracker sendTracker) throws IOException {
-        try (InputStream input = input();
-                var producer = producer()) {
+    private void send(InputStream input, List<Header> recordHeaders, ProducerErrorCapture refusals) throws IOException {
+        Optional<TopicLimits> limits =
+                values.size() == 1 ? Optional.empty() : client.outages().limits(topic);
+        Optional<Integer> batchLimit = limits.map(TopicLimits::maxMessageBytes);
+        Map<String, Object> properties = properties(batchLimit);
+        SendWatch watch = new SendWatch(
+                ProducerOptions.takeDeliveryTimeoutMs(properties),
+                refusals::last,
+                client.outages()::warn,
+                console::printErr);
+        var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+        SendTracker tracker = new SendTracker(
+                producer,
+                batchLimit.orElse(DEFAULT_BATCH_LIMIT_BYTES),
+                new SendWindow(clock),
+                watch,
+                new SendResults(selectedLines));
+        try {
             int partitionCount = requirePartition(producer);
-            LineParser parser = parser(template(recordHeaders), partitionCount);
-            forEachRecord(input, parser, record -> sendTracker.send(producer, record));
-            producer.flush();
+            RecordTemplate template = template(recordHeaders);
+            RetentionCheck retention = retentionCheck(limits);
+            if (csv.isEnabled()) {
+                CsvProduction production = csvProduction(template, partitionCount, retention);
+                checkRegularFile(production);
+                long count = sendAll(tracker, () -> production.produce(inputText.text(input), tracker));
+                console.printlnAndFlush(produced(count) + production.skipped());
+            } else {
+                LineParser parser = parser(template, partitionCount);
+                console.printlnAndFlush(
+                        produced(sendAll(tracker, () -> forEachRecord(input, parser, retention, tracker::send))));
+            }
+        } finally {
+            // With acks=0, records may still be in the socket. After a failure, the producer would retry without end.
+            producer.close(tracker.hasFailed() ? Duration.ZERO : Duration.ofMillis(client.timeoutMs()));
         }
     }
 
+    /** A regular file is read twice, so that nothing is produced from one with an invalid row. */
+    private void checkRegularFile(CsvProduction production) throws IOException {
+        if (file.filter(Files::isRegularFile).isPresent()) {
+            try (InputStream firstPass = input()) {
+                production.check(inputText.text(firstPass), false, encode);
+            }
+        }
+    }
+
+    /** Also states where to continue after Ctrl-C or SIGTERM. */
+    private long sendAll(SendTracker tracker, SendTracker.Input input) {
+        Thread onSignal = new Thread(() -> console.printErr("millrace: Interrupted. " + tracker.interrupt()));
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        try {
+            return tracker.sendAll(input);
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(onSignal);
+            } catch (IllegalStateException alreadyExiting) {
+                Uninterruptibles.joinUninterruptibly(onSignal);
+            }
+        }
+    }
+
+    private String produced(long count) {
+        return "Produced " + DisplayFormat.count(count, "record") + " to " + topic + ".";
+    }
+
     /** Returns the number of records. */
-    private long forEachRecord(InputStream input, LineParser parser, Consumer<ProducerRecord<byte[], byte[]>> action)
+    private long forEachRecord(
+            InputStream input,
+            LineParser parser,
+            RetentionCheck retention,
+            ObjLongConsumer<ProducerRecord<byte[], byte[]>> action)
             throws IOException {
         try {
             long count = 0;
-            for (String value : values) {
-                InputPlace place = new InputPlace("Value", ++count);
-                action.accept(parse(parser, value.getBytes(StandardCharsets.UTF_8), place));
+            for (int number = 1; number <= values.size(); number++) {
+                if (isSelected(number)) {
+                    byte[] value = values.get(number - 1).getBytes(StandardCharsets.UTF_8);
+                    action.accept(parse(parser, retention, value, new InputPlace("Value", number)), number);
+                    count++;
+                }
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
             long emptyLine = 0; // First empty line since the last record; files often end in some.
             for (var line = lines.next(); line.isPresent(); line = lines.next()) {
+                if (!isSelected(lines.lineNumber())) {
+                    continue;
+                }
                 if (line.get().length == 0 && !mayBeEmpty()) {
                     emptyLine = emptyLine == 0 ? lines.lineNumber() : emptyLine;
                     continue;
@@ -278,7 +344,8 @@ public final class ProduceCommand implements Callable<Integer> {
                 if (!records && !encode) { // Those parse the line, and reject what is not text.
                     inputText.warnIfNotText(line.get(), lines, console);
                 }
-                action.accept(parse(parser, line.get(), InputPlace.line(lines.lineNumber())));
+                action.accept(
+                        parse(parser, retention, line.get(), InputPlace.line(lines.lineNumber())), lines.lineNumber());
                 count++;
             }
             return count;
@@ -288,9 +355,12 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private ProducerRecord<byte[], byte[]> parse(LineParser parser, byte[] line, InputPlace place) {
+    private ProducerRecord<byte[], byte[]> parse(
+            LineParser parser, RetentionCheck retention, byte[] line, InputPlace place) {
         try {
-            return parser.parse(line, place);
+            ProducerRecord<byte[], byte[]> record = parser.parse(line, place);
+            retention.check(record, place);
+            return record;
         } catch (CommandFailure invalid) {
             throw CommandFailure.failed(invalid.message() + notProduced("record"), invalid);
         }

@@ -6,6 +6,7 @@ import io.millrace.cli.client.TopicWatch;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Clock;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -63,7 +65,7 @@ final class RangeConsumer implements AutoCloseable {
         this.settings = settings;
         this.follow = follow;
         this.consumer = new BoundedConsumer(settings.get());
-        this.silence = new EmptyPollTimeout(clock, client.timeoutMs());
+        this.silence = new EmptyPollTimeout(clock, client);
     }
 
     /** Returns the result of a lookup, which may run again with a new consumer. */
@@ -121,7 +123,9 @@ final class RangeConsumer implements AutoCloseable {
         Polled polled = ask(current -> {
             var records = RecordPolls.poll(consumer, topics);
             if (!follow) {
-                silence.check(current, records.isEmpty(), client.bootstrap());
+                silence.check(current, records.isEmpty(), this::continuation);
+            } else if (records.isEmpty()) {
+                EmptyPollTimeout.warnIfThrottled(current, client);
             }
             return new Polled(follow ? records : withinPlan(records), transactions.marks(records));
         });
@@ -134,6 +138,17 @@ final class RangeConsumer implements AutoCloseable {
             checkLeadersAtMs = clock.monotonicMs() + LEADER_CHECK_MS;
         }
         return polled;
+    }
+
+    private String continuation() {
+        return positions.entrySet().stream()
+                .filter(next -> !plan.isDone(next.getKey(), next.getValue().offset()))
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition)))
+                .map(next -> "'consume " + next.getKey().topic() + " --partition "
+                        + next.getKey().partition() + " --from "
+                        + next.getValue().offset() + "'")
+                .collect(Collectors.joining(", ", " Continue with ", "."));
     }
 
     private ConsumerRecords<byte[], byte[]> withinPlan(ConsumerRecords<byte[], byte[]> records) {
@@ -162,7 +177,7 @@ final class RangeConsumer implements AutoCloseable {
     }
 
     private void restartSilence() {
-        silence = new EmptyPollTimeout(clock, client.timeoutMs());
+        silence = new EmptyPollTimeout(clock, client);
         checkLeadersAtMs = clock.monotonicMs() + LEADER_CHECK_MS;
     }
 

@@ -1,34 +1,64 @@
 package io.millrace.cli.records;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
+import io.millrace.common.Clock;
 
 /**
- * Limits the records that await their result. The producer limits only their bytes, but it also keeps over 150 bytes of
- * objects for each, so a slow broker and tiny records would exhaust the heap. One thread sends; any may complete.
+ * Limits the records that await their result to what the brokers acknowledge in a few seconds. On a slow link, a request then
+ * fits its timeout, and a failure leaves few records in doubt. Records are released in the order in which they were added.
+ * Not thread-safe.
  */
-final class SendWindow {
-    /** Records are counted in blocks, so that the sender is not woken for each result. */
-    private static final int BLOCK_RECORDS = 1_024;
+public final class SendWindow {
+    /** The producer keeps over 150 bytes of objects for each. Each garbage collection copies them, so they must fit in the survivor space. */
+    static final int MAX_RECORDS = 20_480;
 
-    /** Each garbage collection copies their objects, which must fit in the survivor space. */
-    static final int MAX_RECORDS = 20 * BLOCK_RECORDS;
+    static final long INITIAL_BYTES = 256 << 10;
+    private static final long MIN_BYTES = 32 << 10;
+    private static final long MAX_BYTES = 32 << 20;
 
-    private final Semaphore freeBlocks = new Semaphore(MAX_RECORDS / BLOCK_RECORDS);
-    private final AtomicLong completed = new AtomicLong();
-    private long sent;
+    /** A quota or a traffic shaper lets a first burst through at full speed. */
+    private static final int MAX_GROWTH = 8;
 
-    /** Waits until another record may be sent. The producer's delivery timeout bounds the wait. */
-    void awaitRoom() {
-        if (sent++ % BLOCK_RECORDS == 0) {
-            freeBlocks.acquireUninterruptibly();
-        }
+    private static final double TARGET_NANOS = 4e9;
+
+    private final Clock clock;
+    private long limitBytes = INITIAL_BYTES;
+    private long addedBytes;
+    private long releasedBytes;
+    private int records;
+
+    /** A round measures the time from adding its first byte to releasing its last, so it never overestimates the rate. */
+    private long roundEndBytes;
+
+    private long roundStartNanos;
+
+    public SendWindow(Clock clock) {
+        this.clock = clock;
     }
 
-    /** Counts the result of one record, whether it is a success or a failure. */
-    void complete() {
-        if (completed.incrementAndGet() % BLOCK_RECORDS == 0) {
-            freeBlocks.release();
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    boolean isFull() {
+        return records >= MAX_RECORDS || addedBytes - releasedBytes >= limitBytes;
+    }
+
+    public void add(long sizeBytes) {
+        if (roundEndBytes == 0) {
+            roundEndBytes = addedBytes + limitBytes;
+            roundStartNanos = clock.nowNanos();
+        }
+        addedBytes += sizeBytes;
+        records++;
+    }
+
+    public void release(long sizeBytes) {
+        releasedBytes += sizeBytes;
+        records--;
+        if (roundEndBytes > 0 && releasedBytes >= roundEndBytes) {
+            double factor = Math.min(MAX_GROWTH, TARGET_NANOS / Math.max(1, clock.nowNanos() - roundStartNanos));
+            limitBytes = Math.clamp((long) (limitBytes * factor), MIN_BYTES, MAX_BYTES);
+            roundEndBytes = 0;
         }
     }
 }

@@ -109,10 +109,10 @@ final class Transactions implements AutoCloseable {
         Set<Long> offsets = new HashSet<>();
         other.assign(List.of(partition));
         other.seek(partition, from);
-        EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
+        EmptyPollTimeout silence = new EmptyPollTimeout(clock, client);
         for (long position = from; position < end; position = other.position(partition)) {
             RecordPolls.poll(other).forEach(record -> offsets.add(record.offset()));
-            silence.check(other, other.position(partition) == position, client.bootstrap());
+            silence.check(other, other.position(partition) == position, () -> "");
         }
         return offsets;
     }

@@ -96,7 +96,7 @@ public final class ChangeOptions {
         plan.addAll(lines);
     }
 
-    boolean yes() {
+    public boolean yes() {
         return yes;
     }
 

@@ -98,7 +98,7 @@ class ProduceCsvTest {
         int exitCode = run("a,b\n1,2\n3\n4,5\n", "produce piped --csv");
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(last.err()).contains("Line 3", "Produced 1 record", "on line 2");
+        assertThat(last.err()).contains("Line 3", "Produced 1 record", "--lines 3- ");
         assertThat(consume("piped")).containsExactly("{\"a\":\"1\",\"b\":\"2\"}");
     }
 
@@ -109,7 +109,7 @@ class ProduceCsvTest {
         int exitCode = run("p,v\n0,x\n1," + "x".repeat(2 << 20) + "\n", "produce large --csv --partition-column p");
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(last.err()).contains("Produced 1 record", "these lines: 3.");
+        assertThat(last.err()).contains("Produced 1 record", "--lines 3- ");
         assertThat(consume("large")).hasSize(1);
     }
 

@@ -138,6 +138,66 @@ class ProduceConsumeTest {
     }
 
     @Test
+    void continuesWithoutGapsOrDuplicatesAfterAPartitionHasRejectedRecords() {
+        output("", "topic create resumed -p 3 -c cleanup.policy=compact");
+        List<String> numbers =
+                IntStream.range(0, 3_000).mapToObj(Integer::toString).toList();
+        String input =
+                numbers.stream().map(number -> number + ":" + number + "\n").collect(Collectors.joining());
+        String produce = "produce resumed --key-separator : -X batch.size=200";
+        assertThat(run(input.replace("\n1500:", "\nnone:"), produce + " --null-marker none"))
+                .isEqualTo(ExitCode.FAILED);
+
+        output(input, produce + " --lines " + last.err().replaceFirst("(?s).* --lines (\\S+) .*", "$1"));
+
+        assertThat(lines("consume resumed")).containsExactlyInAnyOrderElementsOf(numbers);
+    }
+
+    @Test
+    void producesAllRecordsUnderAQuotaThatDelaysThemBeyondTheTimeout() {
+        output("", "topic create limited -p 1");
+        String quota = "quota set --client-id limited producer_byte_rate=100KB -b " + node().bootstrap();
+        assertThat(last.runner().run(quota.split(" "))).isZero();
+
+        output(
+                ("x".repeat(999) + "\n").repeat(2_200),
+                "produce limited -X client.id=limited -X batch.size=100000 -X request.timeout.ms=4000 -X delivery.timeout.ms=5000");
+
+        assertThat(last.out()).contains("2,200 records");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"value":1,"timestamp":1700000000000} | --records
+            1700000000000                         | --csv --columns at --timestamp-column at
+            1                                     | --timestamp 8d
+            """)
+    void stopsBeforeARecordThatIsPastTheRetention(String input, String options) {
+        String topic = "old" + options.length();
+        output("", "topic create " + topic + " -p 1");
+
+        assertThat(run(input, "produce " + topic + " " + options)).isEqualTo(ExitCode.FAILED);
+
+        assertThat(last.err()).contains("Line 1", "retention of " + topic, "Nothing was produced");
+        assertThat(run(input, "produce " + topic + " --dry-run " + options)).isEqualTo(ExitCode.FAILED);
+        assertThat(lines("consume " + topic)).isEmpty();
+        assertThat(output(input, "produce " + topic + " --yes " + options)).contains("Produced 1 record");
+        assertThat(last.err()).contains("Warning", "retention of " + topic);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms=-1", "retention.ms=30d", "cleanup.policy=compact", "message.timestamp.type=LogAppendTime"
+    })
+    void producesAnOldRecordThatItsTopicKeeps(String config) {
+        String topic = config.replace('=', '-');
+        output("", "topic create " + topic + " -p 1 -c " + config);
+
+        output("", "produce " + topic + " 1 --key k --timestamp 8d");
+
+        assertThat(last.err()).isEmpty();
+    }
+
+    @Test
     void producesAValueThatStartsWithAnAtSignAsTyped(@TempDir Path dir) throws IOException {
         output("", "topic create typed-as-is -p 1");
         String file = "@" + Files.writeString(dir.resolve("job.json"), "{\"to\": \"ann\"}");

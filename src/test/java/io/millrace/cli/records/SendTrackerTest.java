@@ -1,59 +1,84 @@
 package io.millrace.cli.records;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.logging.ProducerErrorCapture;
+import io.millrace.common.SystemClock;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
-import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
 class SendTrackerTest {
-    @Test
-    void countsTimedOutAndPendingRecordsAsPossiblyStored() {
-        assertThatThrownBy(() -> failSecond(5, new TimeoutException("expired")))
-                .hasMessageContaining("record 2 (1 record produced)")
-                .hasMessageContaining("Up to 4 more records of the first 5 may be stored");
+    private int exhaustedSends;
+
+    private final MockProducer<byte[], byte[]> producer =
+            new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer()) {
+                @Override
+                public synchronized void flush() {}
+
+                @Override
+                public synchronized Future<RecordMetadata> send(
+                        ProducerRecord<byte[], byte[]> record, Callback callback) {
+                    if (exhaustedSends-- > 0) {
+                        callback.onCompletion(null, new BufferExhaustedException("full"));
+                        return new CompletableFuture<>();
+                    }
+                    return super.send(record, callback);
+                }
+            };
+
+    /** Sends the lines 1 to 5, and then lets the broker respond. */
+    private long sendFive(long timeoutMs, Runnable responses) {
+        SendTracker tracker = new SendTracker(
+                producer,
+                1 << 20,
+                new SendWindow(SystemClock.INSTANCE),
+                new SendWatch(timeoutMs, Optional::empty, warning -> {}, progress -> {}),
+                new SendResults(Optional.empty()));
+        return tracker.sendAll(() -> {
+            synchronized (tracker) { // Keeps the watch from timing out first.
+                for (int line = 1; line <= 5; line++) {
+                    tracker.send(new ProducerRecord<>("orders", new byte[1]), line);
+                }
+                responses.run();
+            }
+        });
     }
 
     @Test
-    void doesNotCountARejectedRecordAsPossiblyStored() {
-        assertThatThrownBy(() -> failSecond(2, new RecordTooLargeException("large")))
-                .hasMessageContaining("record 2 (1 record produced)")
-                .hasMessageNotContaining("may be stored");
+    void countsUnacknowledgedRecordsAsPossiblyStored() {
+        assertThatThrownBy(() -> sendFive(1, producer::completeNext))
+                .hasMessageContainingAll("line 2", "Produced 1 record.", "--lines 2- ", "4 unacknowledged records");
     }
 
     @Test
-    void doesNotCountTheOtherRecordsOfARejectedBatch() {
-        try (var producer = new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
-                var errors = ProducerErrorCapture.listen()) {
-            SendTracker tracker = new SendTracker(errors);
-            for (int record = 0; record < 5; record++) {
-                tracker.send(producer, new ProducerRecord<>("orders", new byte[1]));
-            }
-            for (int record = 0; record < 5; record++) {
-                producer.errorNext(new InvalidRecordException("no key"));
-            }
-
-            assertThatThrownBy(tracker::requireNoFailure)
-                    .hasMessageContaining("record 1 (0 records produced)")
-                    .hasMessageNotContaining("may be stored");
-        }
+    void leavesOutTheRecordsThatWereStoredAfterARejectedBatch() {
+        assertThatThrownBy(() -> sendFive(Integer.MAX_VALUE, () -> {
+                    producer.completeNext();
+                    producer.errorNext(new InvalidRecordException("no key"));
+                    producer.errorNext(new InvalidRecordException("no key"));
+                    producer.completeNext();
+                    producer.completeNext();
+                }))
+                .hasMessageContainingAll("line 2", "no key", "Produced 3 records.", "--lines 2-3,6- ")
+                .hasMessageNotContaining("unacknowledged");
     }
 
-    private static void failSecond(int records, RuntimeException failure) {
-        try (var producer = new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
-                var errors = ProducerErrorCapture.listen()) {
-            SendTracker tracker = new SendTracker(errors);
-            for (int record = 0; record < records; record++) {
-                tracker.send(producer, new ProducerRecord<>("orders", new byte[1]));
-            }
-            producer.completeNext();
-            producer.errorNext(failure);
-            tracker.requireNoFailure();
-        }
+    @Test
+    void waitsForRoomInTheProducersBuffer() {
+        exhaustedSends = 3;
+
+        long stored = sendFive(Integer.MAX_VALUE, () -> producer.history().forEach(record -> producer.completeNext()));
+
+        assertThat(stored).isEqualTo(5);
+        assertThat(producer.history()).hasSize(5);
     }
 }

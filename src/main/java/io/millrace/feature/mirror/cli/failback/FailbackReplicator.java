@@ -1,5 +1,8 @@
 package io.millrace.feature.mirror.cli.failback;
 
+import io.millrace.cli.records.BoundedConsumer;
+import io.millrace.cli.records.SendWindow;
+import io.millrace.common.SystemClock;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup.Written;
@@ -64,7 +67,11 @@ public final class FailbackReplicator implements AutoCloseable {
     private final Map<String, Object> here;
     private final Map<String, Object> there;
     private final Admin adminThere;
-    private final KafkaConsumer<byte[], byte[]> reader;
+    private final BoundedConsumer reader;
+
+    /** Keeps a transaction within its timeout on a slow link or under a quota. */
+    private final SendWindow window = new SendWindow(SystemClock.INSTANCE);
+
     private final KafkaProducer<byte[], byte[]> writer;
     private final FailbackOffsetTranslator offsets = new FailbackOffsetTranslator();
     private final ForeignWrites foreign;
@@ -85,7 +92,7 @@ public final class FailbackReplicator implements AutoCloseable {
         this.there = there;
         this.foreign = new ForeignWrites(there);
         this.adminThere = Admin.create(there);
-        this.reader = consumer(here, IsolationLevel.READ_COMMITTED);
+        this.reader = new BoundedConsumer(consumerSettings(here, IsolationLevel.READ_COMMITTED));
         Map<String, Object> settings = new HashMap<>(there);
         settings.put("transactional.id", GROUP);
         settings.putIfAbsent("compression.type", "lz4");
@@ -99,10 +106,11 @@ public final class FailbackReplicator implements AutoCloseable {
     static KafkaConsumer<byte[], byte[]> rangeReader(Map<String, Object> cluster, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(cluster);
         settings.putIfAbsent("fetch.max.wait.ms", RANGE_FETCH_WAIT_MS);
-        return consumer(settings, isolation);
+        return new KafkaConsumer<>(
+                consumerSettings(settings, isolation), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    private static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> cluster, IsolationLevel isolation) {
+    private static Map<String, Object> consumerSettings(Map<String, Object> cluster, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(cluster);
         settings.put("group.id", GROUP); // The consumer does not join this group.
         settings.put("isolation.level", isolation.toString());
@@ -110,7 +118,7 @@ public final class FailbackReplicator implements AutoCloseable {
         settings.put("enable.auto.commit", false);
         settings.put("max.poll.records", RECORDS_PER_TRANSACTION);
         settings.put("fetch.max.bytes", BYTES_AT_ONCE);
-        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return settings;
     }
 
     /** Resumes from the stored progress, or starts where the logs diverge. */
@@ -135,6 +143,11 @@ public final class FailbackReplicator implements AutoCloseable {
         if (records.isEmpty()) {
             return 0;
         }
+        long sizeBytes = 0;
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            sizeBytes += Math.max(0, record.serializedValueSize());
+        }
+        window.add(sizeBytes);
         writer.beginTransaction();
         Map<TopicPartition, Sent> last = new LinkedHashMap<>();
         Map<TopicPartition, Sent> first = new HashMap<>();
@@ -180,6 +193,7 @@ public final class FailbackReplicator implements AutoCloseable {
         }
         writer.sendOffsetsToTransaction(positions, reader.groupMetadata());
         writer.commitTransaction();
+        window.release(sizeBytes);
         for (Sent sent : noted) {
             offsets.add(sent.partition(), sent.next(), sent.there().get().offset() + 1);
         }
@@ -198,6 +212,7 @@ public final class FailbackReplicator implements AutoCloseable {
      */
     private ConsumerRecords<byte[], byte[]> poll() {
         try {
+            reader.limitPolls(Math.min(window.limitBytes(), BYTES_AT_ONCE));
             return reader.poll(POLL);
         } catch (OffsetOutOfRangeException gone) {
             Map<TopicPartition, Long> wanted = gone.offsetOutOfRangePartitions();

@@ -1,7 +1,10 @@
 package io.millrace.cli.client;
 
+import io.millrace.common.config.TimestampRetention;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -13,27 +16,44 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/** Reads a topic's {@code max.message.bytes} without the cost of an admin client. Stateless. */
-final class BatchLimit {
-    private BatchLimit() {}
+/**
+ * The configs of a topic that limit what it accepts and keeps, read without the cost of an admin client. Immutable.
+ *
+ * @param maxMessageBytes the size of the largest batch
+ */
+public record TopicLimits(int maxMessageBytes, TimestampRetention retention) {
+    private static final List<String> KEYS = List.of(
+            TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.RETENTION_MS_CONFIG,
+            TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG);
 
     /** Returns empty if the broker does not respond, or the user may not describe the topic's configs. */
-    static Optional<Integer> read(BrokerProbe probe, ClusterCheck cluster, String topic) {
+    static Optional<TopicLimits> read(BrokerProbe probe, ClusterCheck cluster, String topic) {
         if (!mayDescribeConfigs(probe, cluster, topic)) {
             return Optional.empty();
         }
         DescribeConfigsResource resource = new DescribeConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(topic)
-                .setConfigurationKeys(List.of(TopicConfig.MAX_MESSAGE_BYTES_CONFIG));
+                .setConfigurationKeys(KEYS);
         var request =
                 new DescribeConfigsRequest.Builder(new DescribeConfigsRequestData().setResources(List.of(resource)));
-        return probe.ask(List.of(cluster.source()), request, 0).received().values().stream()
+        Map<String, String> configs = probe.ask(List.of(cluster.source()), request, 0).received().values().stream()
                 .flatMap(response -> ((DescribeConfigsResponse) response).data().results().stream())
                 .flatMap(result -> result.configs().stream())
-                .filter(config -> config.name().equals(TopicConfig.MAX_MESSAGE_BYTES_CONFIG))
-                .findFirst()
-                .map(config -> Integer.valueOf(config.value()));
+                .filter(config -> config.value() != null)
+                .collect(Collectors.toMap(config -> config.name(), config -> config.value()));
+        return Optional.ofNullable(configs.get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG))
+                .map(bytes -> new TopicLimits(Integer.parseInt(bytes), retention(topic, configs)));
+    }
+
+    private static TimestampRetention retention(String topic, Map<String, String> configs) {
+        return TimestampRetention.of(
+                topic,
+                configs.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_DELETE),
+                Long.parseLong(configs.getOrDefault(TopicConfig.RETENTION_MS_CONFIG, "-1")),
+                "LogAppendTime".equals(configs.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG)));
     }
 
     /** A denied request would appear in the audit log, although the user has not asked for it. */
