@@ -2,8 +2,8 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.SystemClock;
-import io.millrace.feature.queues.process.ExitStatus;
-import io.millrace.feature.queues.process.ProcessTree;
+import io.millrace.feature.queues.cli.process.ExitStatus;
+import io.millrace.feature.queues.cli.process.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
-import io.millrace.feature.queues.process.Spawner;
+import io.millrace.feature.queues.cli.process.Spawner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /** Starts, signals and reaps the processes of {@code queue work}. It knows nothing of brokers. */
 @NullMarked
-package io.millrace.feature.queues.process;
+package io.millrace.feature.queues.cli.process;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.millrace.feature.queues.process;
+package io.millrace.feature.queues.cli.process;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.millrace.feature.queues.process;
+package io.millrace.feature.queues.cli.process;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
