@@ -2,7 +2,7 @@ package io.millrace.cli.debug;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.file.FileReplacement;
-import io.millrace.log.directory.FreeSpace;
+import io.millrace.common.file.FreeSpace;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
-import io.millrace.log.directory.FreeSpace;
+import io.millrace.common.file.FreeSpace;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.millrace.cli.restore;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.log.directory.FreeSpace;
+import io.millrace.common.file.FreeSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -45,14 +45,14 @@ public interface Restoration extends AutoCloseable {
          * @param cluster the cluster ID; may be empty if remote storage holds only one cluster
          * @throws io.millrace.cli.terminal.CommandFailure with a user-facing message
          */
-        Restoration plan(CommandContext context, BrokerConfig config, FreeSpace.Reserve reserve, String cluster);
+        Restoration plan(CommandContext context, BrokerConfig config, boolean allowLowSpace, String cluster);
     }
 
     /** Plans the restore from a directory without changing anything. Provided by a feature. */
     @FunctionalInterface
     interface FromDirectory {
         /** Returns the plan, or throws a {@link io.millrace.cli.terminal.CommandFailure} with a user-facing message. */
-        Restoration plan(CommandContext context, BrokerConfig config, FreeSpace.Reserve reserve, Directory source);
+        Restoration plan(CommandContext context, BrokerConfig config, boolean allowLowSpace, Directory source);
     }
 
     /**

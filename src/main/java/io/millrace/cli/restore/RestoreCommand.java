@@ -10,8 +10,6 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.InstantText;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.log.directory.FreeSpace;
-import io.millrace.partition.disk.DiskSpaceMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,11 +106,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 directory -> StartCommand.applyShorthand(merged, "--data", "log.dirs", directory.toString()));
         BrokerConfig config = context.configLoader().apply(new StartRequest(configFile, merged, false));
         rejectUnintendedConfig(config);
-        FreeSpace.Reserve reserve = allowLowSpace ? FreeSpace.Reserve.NONE : DiskSpaceMonitor.reserveOf(config);
         return from.isPresent()
                 ? source(Restoration.FromDirectory.class, "backups to a directory")
-                        .plan(context, config, reserve, new Restoration.Directory(from.get(), asOf, brokers))
-                : source(Restoration.FromBucket.class, "tiered storage").plan(context, config, reserve, cluster);
+                        .plan(context, config, allowLowSpace, new Restoration.Directory(from.get(), asOf, brokers))
+                : source(Restoration.FromBucket.class, "tiered storage").plan(context, config, allowLowSpace, cluster);
     }
 
     /** With the addresses and the cluster of the machine's own broker, a test of a backup would take that broker's place. */

@@ -1,4 +1,4 @@
-/** Crash-safe atomic file replacement, reads of file ranges, and indexes in scratch files. Pure. */
+/** Crash-safe atomic file replacement, reads of file ranges, checks of free space, and indexes in scratch files. Pure. */
 @NullMarked
 package io.millrace.common.file;
 

@@ -7,6 +7,7 @@ import io.millrace.cli.restore.RestoreSubcommand;
 import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
@@ -29,7 +30,11 @@ public final class BackupFeature implements Feature {
     public void provideExtensions(Extensions extensions) {
         extensions.provide(
                 Restoration.FromDirectory.class,
-                (context, config, reserve, source) -> DirectoryRestore.plan(context, config, reserve, source));
+                (context, config, allowLowSpace, source) -> DirectoryRestore.plan(
+                        context,
+                        config,
+                        allowLowSpace ? FreeSpace.Reserve.NONE : DiskSpaceMonitor.reserveOf(config),
+                        source));
         extensions.provide(
                 RestoreSubcommand.class, new RestoreSubcommand("release", console -> new ReleaseCommand(console)));
     }

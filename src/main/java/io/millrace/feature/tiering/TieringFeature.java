@@ -5,6 +5,7 @@ import io.millrace.cli.topic.TopicSubcommand;
 import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
@@ -14,6 +15,7 @@ import io.millrace.feature.tiering.cli.BrokerRestore;
 import io.millrace.feature.tiering.cli.TopicStoreCommand;
 import io.millrace.feature.tiering.restore.RemoteLogCatchUp;
 import io.millrace.feature.tiering.runtime.ClaimFiles;
+import io.millrace.partition.disk.DiskSpaceMonitor;
 import java.io.IOException;
 
 /** Tiered storage, backup and restore. Stateless. */
@@ -23,9 +25,9 @@ public final class TieringFeature implements Feature {
     public void provideExtensions(Extensions extensions) {
         extensions.provide(
                 Restoration.FromBucket.class,
-                (context, config, reserve, clusterId) -> BrokerRestore.plan(
+                (context, config, allowLowSpace, clusterId) -> BrokerRestore.plan(
                         config,
-                        reserve,
+                        allowLowSpace ? FreeSpace.Reserve.NONE : DiskSpaceMonitor.reserveOf(config),
                         System.getenv(),
                         clusterId,
                         context.extensions().get().all(Correction.ForTopic.class),

@@ -6,11 +6,11 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PortableFiles;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.log.directory.DirectoryScan;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;

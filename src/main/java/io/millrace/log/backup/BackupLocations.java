@@ -1,6 +1,6 @@
 package io.millrace.log.backup;
 
-import io.millrace.log.directory.FreeSpace;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.millrace.log.backup;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.file.OwnerOnly;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import java.io.IOException;

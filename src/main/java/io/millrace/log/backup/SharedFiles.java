@@ -2,8 +2,8 @@ package io.millrace.log.backup;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.file.OwnerOnly;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import java.io.EOFException;

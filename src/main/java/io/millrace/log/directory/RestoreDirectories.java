@@ -2,6 +2,7 @@ package io.millrace.log.directory;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.RecordDestruction;

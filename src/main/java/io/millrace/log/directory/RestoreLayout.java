@@ -1,8 +1,9 @@
 package io.millrace.log.directory;
 
-import static io.millrace.log.directory.FreeSpace.BLOCK_BYTES;
-import static io.millrace.log.directory.FreeSpace.inBlocks;
+import static io.millrace.common.file.FreeSpace.BLOCK_BYTES;
+import static io.millrace.common.file.FreeSpace.inBlocks;
 
+import io.millrace.common.file.FreeSpace;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.millrace.partition.disk;
 
+import io.millrace.common.file.FreeSpace;
 import io.millrace.log.RetentionHold.OffsetRange;
-import io.millrace.log.directory.FreeSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

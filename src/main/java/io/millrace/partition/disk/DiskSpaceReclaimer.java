@@ -2,9 +2,9 @@ package io.millrace.partition.disk;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.text.Amounts;
 import io.millrace.log.RetentionHold.OffsetRange;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterView;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.log.LogFixture;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.testkit.ForwardingPath;
 import io.millrace.testkit.ForwardingProvider;

@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.common.text.FileErrorMessages;
@@ -15,7 +16,6 @@ import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.log.directory.RestoreLayout;

@@ -1,6 +1,7 @@
 package io.millrace.feature.backup.cli;
 
 import io.millrace.common.Clock;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.backup.source.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
@@ -12,7 +13,6 @@ import io.millrace.log.backup.OlderStates;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
-import io.millrace.log.directory.FreeSpace;
 import io.millrace.log.record.BatchStreamCheck;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.millrace.feature.tiering.restore;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.log.directory.FreeSpace;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.log.directory.RestoreLayout;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.MetadataBackupCodec;

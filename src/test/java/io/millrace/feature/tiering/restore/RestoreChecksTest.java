@@ -11,6 +11,7 @@ import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.common.Extensions;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.FreeSpace;
 import io.millrace.feature.tiering.FaultyStore;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.cli.BrokerRestore;
@@ -311,8 +312,8 @@ class RestoreChecksTest {
         Extensions extensions = new Extensions();
         extensions.provide(
                 Restoration.FromBucket.class,
-                (context, loaded, reserve, cluster) ->
-                        BrokerRestore.plan(loaded, reserve, Map.of(), clusterId, List.of(), context.clock()));
+                (context, loaded, allowLowSpace, cluster) -> BrokerRestore.plan(
+                        loaded, FreeSpace.Reserve.NONE, Map.of(), clusterId, List.of(), context.clock()));
         return new CommandRunner(
                         new CommandContext(console.console(), SystemClock.INSTANCE, request -> ofNode, Extensions::new),
                         request -> {

@@ -1,6 +1,5 @@
-package io.millrace.log.directory;
+package io.millrace.common.file;
 
-import io.millrace.common.file.FileReplacement;
 import io.millrace.common.text.Amounts;
 import java.io.IOException;
 import java.nio.file.FileStore;
