@@ -118,7 +118,8 @@ serviceMonitor:
   enabled: false
   labels: {}
   interval: 30s
-  # A secret with the username and password of a user that has DESCRIBE on the cluster. Required with auth.enabled.
+  # A secret with the username and password of a user that has DESCRIBE on the cluster, and on all topics and groups.
+  # The metrics omit the topics and groups that it may not describe, so their alerts would never fire. Required with auth.enabled.
   basicAuthSecret: ""
 prometheusRule:
   enabled: false

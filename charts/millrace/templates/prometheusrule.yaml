@@ -13,7 +13,7 @@
   {{- range $rule := $group.rules }}
     {{- $unknown = without $unknown $rule.alert }}
     {{- if not (has $rule.alert $disabled) }}
-      {{- $scoped := regexReplaceAll `\b(up|(?:kafka|millrace|jvm|process|vertx)_\w+)\b(?:\{([^}]*)\})?` $rule.expr (printf "${1}{%s,${2}}" $matchers) }}
+      {{- $scoped := regexReplaceAll `\b(up|ALERTS|(?:kafka|millrace|jvm|process|vertx)[_:]\w+)\b(?:\{([^}]*)\})?` $rule.expr (printf "${1}{%s,${2}}" $matchers) }}
       {{- $rules = append $rules (merge (dict "expr" (replace ",}" "}" $scoped) "labels" (deepCopy $scope)) $rule) }}
     {{- end }}
   {{- end }}

@@ -56,7 +56,7 @@ step 'Alert rules'
 rules=$(quietly render --set serviceMonitor.enabled=true,serviceMonitor.basicAuthSecret=prometheus,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml)
 equal 'the list of alerts' "$(grep -o 'alert: .*' <<<"$rules")" "$(grep -o 'alert: .*' conf/alerts.yml)"
 equal 'the number of selectors for this release' "$(grep -o '{namespace="test",service="millrace-headless"[,}]' <<<"$rules" | wc -l)" \
-  "$(grep expr: conf/alerts.yml | sed 's/"[^"]*"//g' | grep -oE '[a-z]+_[a-z_]+|up\{' | wc -l)"
+  "$(grep -vE '^ *(#|- record:|summary:)' conf/alerts.yml | sed 's/"[^"]*"//g' | grep -oE '(kafka|millrace|process)[_:][a-z_]+|(up|ALERTS)\{' | wc -l)"
 
 step 'Invalid values'
 rejected replicas render --set replicas=three
