@@ -8,7 +8,7 @@ const EVERY_MS = 5_000;
 const SOON_MS = 2_000;
 const REFUSED_MS = 30_000;
 
-/** {value: {alerts, pending, notices, unresponsive_brokers}, error, loading, reload}, in the shape that useLoad returns. */
+/** {value: {alerts, pending, notices, mutes, unresponsive_brokers}, error, loading, reload}, in the shape that useLoad returns. */
 const state = new Store({ value: undefined, error: null, loading: true, reload: () => look() });
 let watchers = 0;
 let timer = 0;
@@ -71,7 +71,7 @@ export const findings = ({ alerts, pending }) => [...alerts, ...pending].sort(by
 export const isAllClear = ({ value, error }) => !error && findings(value).length === 0 && value.unresponsive_brokers.length === 0;
 
 /** The identity of an alert. */
-export const alertId = ({ name, group, broker, path = '', link = '', topic = '' }) => [name, group ?? broker ?? '', path, link, topic].join(' ');
+export const alertId = ({ name, group, broker, path = '', port = '', link = '', topic = '', table = '' }) => [name, group ?? broker ?? '', path, port, link, topic, table].join(' ');
 
 /** Alerts that report a broker as unavailable, starting with the most general. */
 const OUTAGES = ['no_quorum', 'broker_not_active', 'broker_unresponsive'];

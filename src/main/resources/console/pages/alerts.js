@@ -24,23 +24,40 @@ function Next({ alert }) {
   return step && html`<${Link} href=${step.href}>${step.label}<//>`;
 }
 
-/** How the broker identifies an alert. */
-const named = ({ name, group, broker }) => ({ alert: name, subject: String(group ?? broker ?? '') });
+/** A broker of 1.0.0 sends no mute_subject. */
+const subjectOf = ({ mute_subject: subject, group, broker }) => subject ?? String(group ?? broker ?? '');
+
+/** The mute that applies to a muted alert. */
+const muteOf = (alert, mutes) => mutes.find(({ name, subject }) => name === alert.name && [subjectOf(alert), alert.topic, String(alert.broker)].includes(subject))
+  ?? { name: alert.name, subject: subjectOf(alert), muted_until_ms: alert.muted_until_ms };
+
+const remaining = ({ muted_until_ms: until }) => (until ? `Muted for another ${duration(until - Date.now())}` : 'Muted permanently');
+
+const Unmute = ({ mute, change }) => html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} title=${remaining(mute)}
+  onClick=${() => change(() => remove('/admin/alerts/mutes', { alert: mute.name, subject: mute.subject }), 'Alert unmuted.')}>Unmute<//>`;
+
+const Message = ({ alert }) => html`${alert.stale && html`<span class="quiet">Last known state: </span>`}${alert.message}<${HotKeys} keys=${alert.keys} />`;
+
+const muteColumns = (change) => [
+  { key: 'name', title: 'Alert', cell: ({ name }) => html`<code>${name}</code>` },
+  { key: 'subject', title: 'Subject', cell: ({ subject }) => subject || 'Cluster' },
+  { key: 'until', title: 'Duration', spare: true, cell: remaining },
+  { key: 'mute', title: 'Mute', hidden: true, stays: true, width: '110px', cell: (mute) => html`<${Unmute} mute=${mute} change=${change} />` },
+];
 
 const Severity = ({ alert: { severity, muted } }) => html`<${Badge} tone=${muted ? '' : severity === 'critical' ? 'bad' : 'warn'}>${severity}<//>`;
 
-const columns = (change, phone) => [
+const columns = (change, phone, mutes) => [
   { key: 'severity', title: 'Severity', spare: true, width: '96px', cell: (alert) => html`<${Severity} alert=${alert} />` },
   { key: 'message', title: 'Description', least: 200, cell: (alert) => (phone
-    ? html`<div class="deed anywhere"><span><${Severity} alert=${alert} /> <${Since} alert=${alert} /></span><span>${alert.message}<${HotKeys} keys=${alert.keys} /></span><${Next} alert=${alert} /></div>`
-    : html`${alert.message}<${HotKeys} keys=${alert.keys} />`) },
+    ? html`<div class="deed anywhere"><span><${Severity} alert=${alert} /> <${Since} alert=${alert} /></span><span><${Message} alert=${alert} /></span><${Next} alert=${alert} /></div>`
+    : html`<${Message} alert=${alert} />`) },
   { key: 'next', title: 'Suggested action', spare: true, width: '170px', cell: (alert) => html`<${Next} alert=${alert} />` },
   { key: 'since', title: 'Duration', spare: true, width: '130px', cell: (alert) => html`<${Since} alert=${alert} />` },
   { key: 'mute', title: 'Mute', hidden: true, stays: true, width: '110px', cell: (alert) => (alert.muted
-    ? html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => change(() => remove('/admin/alerts/mutes', named(alert)), 'Alert unmuted.')}
-        title=${alert.muted_until_ms ? `Muted for another ${duration(alert.muted_until_ms - Date.now())}` : 'Muted permanently'}>Unmute<//>`
+    ? html`<${Unmute} mute=${muteOf(alert, mutes)} change=${change} />`
     : html`<${Menu} label="Mute" needs=${{ cluster: 'ALTER' }} title="Applies to all users, and to email and webhook notifications">${(close) => MUTES.map(([hours, label]) => html`<button type="button" class="item" key=${hours}
-        onClick=${() => { close(); change(() => post('/admin/alerts/mutes', { ...named(alert), ...(hours && { hours: Number(hours) }) }), 'Alert muted.'); }}>${label}</button>`)}<//>`) },
+        onClick=${() => { close(); change(() => post('/admin/alerts/mutes', { alert: alert.name, subject: subjectOf(alert), ...(hours && { hours: Number(hours) }) }), 'Alert muted.'); }}>${label}</button>`)}<//>`) },
 ];
 
 /** Sends a test notification to each receiver and shows the result. */
@@ -76,6 +93,8 @@ export default function AlertsPage() {
   const standing = loud(alerts);
   const pending = load.value?.pending ?? [];
   const muted = alerts.filter((alert) => alert.muted);
+  const mutes = load.value?.mutes ?? [];
+  const otherMutes = mutes.filter((mute) => !muted.some((alert) => muteOf(alert, mutes) === mute));
   const change = async (ask, words) => {
     try {
       await ask();
@@ -85,7 +104,7 @@ export default function AlertsPage() {
       toast(error.message, { bad: true });
     }
   };
-  const table = (label, rows) => html`<${Table} airy label=${label} columns=${columns(change, phone)} rows=${[...rows].sort(byUrgency)} rowKey=${alertId} />`;
+  const table = (label, rows) => html`<${Table} airy label=${label} columns=${columns(change, phone, mutes)} rows=${[...rows].sort(byUrgency)} rowKey=${alertId} />`;
   return html`<${Page}>
     <${PageHead} title="Alerts" about=${load.value ? (alerts.length ? `${plural(alerts.length, 'alert')}${muted.length ? `, ${muted.length} muted` : ''}` : pending.length ? 'No alerts yet' : 'No active alerts') : ' '}>
       <${SendTest} receivers=${receivers.value?.receivers} onSent=${receivers.reload} />
@@ -98,7 +117,9 @@ export default function AlertsPage() {
       ${standing.length === 0
         ? isAllClear(load) && html`<${Empty} icon="check" title="The cluster is healthy">No partition, broker, disk or group needs attention. The thresholds are set by the <code>alert.*</code> and <code>group.alert.*</code> broker configs.<//>`
         : table('Alerts', standing)}
-      ${muted.length > 0 && html`<h2>Muted</h2>${table('Muted alerts', muted)}`}`}<//>
+      ${muted.length > 0 && html`<h2>Muted</h2>${table('Muted alerts', muted)}`}
+      ${otherMutes.length > 0 && html`<h2>Other mutes</h2><p class="quiet">These alerts are not active. If one is raised, no notification is sent.</p>
+        <${Table} airy label="Other mutes" columns=${muteColumns(change)} rows=${otherMutes} rowKey=${({ name, subject }) => `${name} ${subject}`} />`}`}<//>
     ${delivery && html`<${DeliveryDialog} receivers=${receivers.value?.receivers} onDone=${receivers.reload} onClose=${() => setDelivery(false)} />`}
   <//>`;
 }

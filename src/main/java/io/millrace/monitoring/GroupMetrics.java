@@ -162,8 +162,8 @@ public final class GroupMetrics implements MetricsSource {
 
     /** Inactive alert kinds are exported as 0, so that an alerting rule can tell "none" from "unknown". */
     private void addAlertMetrics(Exposition out) {
-        Map<Kind, Long> standing =
-                diagnostics.alerts().stream().collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));
+        Map<Kind, Long> standing = Stream.concat(diagnostics.alerts().stream(), diagnostics.undecidedAlerts().stream())
+                .collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));
         out.gauge("millrace_group_alerts", "Active alerts for groups that this broker coordinates; see /admin/alerts");
         for (Kind kind : Kind.values()) {
             out.sample(standing.getOrDefault(kind, 0L), "kind", kind.label());

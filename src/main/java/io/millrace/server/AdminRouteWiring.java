@@ -42,6 +42,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.AuthorizerComparison;
 import io.millrace.http.alert.HotPartitionAlerts;
 import io.millrace.http.alert.LastBackup;
+import io.millrace.http.alert.LedgerReplica;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.alert.LocalAlertDetector;
 import io.millrace.http.checklist.BrokerInspector;
@@ -300,10 +301,17 @@ final class AdminRouteWiring {
                 clock,
                 clock::nowMs,
                 config.nodeId());
+        LedgerReplica ledger = new LedgerReplica(
+                vertx,
+                allBrokers,
+                config.primaryLogDir(),
+                services.cluster().image().clusterId(),
+                config.nodeId());
         AlertAggregator aggregator = new AlertAggregator(
                 services.cluster(),
                 diagnostics.quorum(),
                 detector,
+                ledger,
                 services.configs(),
                 allBrokers,
                 clock,
@@ -314,7 +322,16 @@ final class AdminRouteWiring {
                 && diagnostics.quorum().get().isReporter(services.cluster().image(), config.nodeId());
         AlertReceivers receivers = new AlertReceivers(vertx, services.configs(), allBrokers, clock::nowMs);
         AlertNotifier notifier = new AlertNotifier(
-                vertx, aggregator, receivers, services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
+                vertx,
+                aggregator,
+                ledger,
+                diagnostics.quorum(),
+                receivers,
+                services.cluster(),
+                clock,
+                clock::nowMs,
+                isReporter,
+                intervalMs);
         notifier.start();
         new AlertResource(aggregator, notifier, receivers, hotPartitions, mutatingServices.configs(), clock::nowMs)
                 .addTo(routes);

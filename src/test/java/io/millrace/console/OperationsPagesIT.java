@@ -268,6 +268,14 @@ class OperationsPagesIT {
         browser.open("/");
         browser.await("[aria-label='Unhealthy groups'] td", "left-alone");
         assertThat(browser.all(".all-well")).isEmpty();
+
+        http.delete("/admin/groups/left-alone");
+        browser.open("/console/alerts");
+        browser.await("[aria-label='Other mutes'] td", "left-alone");
+        browser.screenshot("alerts-mutes");
+        assertThat(browser.obstacles()).isEmpty();
+        browser.click("[aria-label='Other mutes'] button", "Unmute");
+        Await.until("the mute is gone", () -> !http.get("/admin/alerts").body().contains("left-alone"));
     }
 
     @Test

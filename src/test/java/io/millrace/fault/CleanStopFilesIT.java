@@ -64,6 +64,7 @@ class CleanStopFilesIT {
             Map.entry("millrace-spare.3", "as the first"),
             Map.entry("millrace-corruption-scan", "when the scan last completed; Kafka ignores it"),
             Map.entry("millrace.history", "the processes that have used the directory; Kafka ignores it"),
+            Map.entry("millrace.alerts", "the alerts that are firing; Kafka ignores it"),
             Map.entry("millrace.topics", "the logs that exist; Kafka ignores it"),
             Map.entry("millrace.activity", "the last use of each topic; Kafka ignores it"));
 

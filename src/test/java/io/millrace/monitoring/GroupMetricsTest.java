@@ -89,6 +89,21 @@ class GroupMetricsTest {
 
     private record Insight(Map<String, GroupSummary> summaries, List<GroupAlert> alerts) implements GroupDiagnostics {
         @Override
+        public Map<String, Long> longCommitIntervalsMs() {
+            throw new UnsupportedOperationException("not asked here");
+        }
+
+        @Override
+        public void inherit(List<GroupAlert> firing, Map<String, Long> commitIntervalsMs) {
+            throw new UnsupportedOperationException("not asked here");
+        }
+
+        @Override
+        public List<GroupAlert> undecidedAlerts() {
+            return List.of();
+        }
+
+        @Override
         public Future<Outcome<GroupLag>> lag(String groupId) {
             throw new UnsupportedOperationException("not asked here");
         }

@@ -206,6 +206,7 @@ class HttpAlertsTest {
                     () -> receiverState(nodes.http(1)).equals("failing"));
             http.post("/admin/alerts/mutes", "{\"alert\":\"alert_receiver_failing\"}");
             assertThat(http.get("/admin/checklist").body()).contains("do not reach the webhook at 127.0.0.1", "500");
+            http.delete("/admin/alerts/mutes?alert=alert_receiver_failing");
             nodes.http(1).post("/admin/alerts/test", "");
             assertThat(receiverState(http)).isEqualTo("delivered");
             assertThat(http.get("/admin/checklist").body()).doesNotContain("alert_receiver");

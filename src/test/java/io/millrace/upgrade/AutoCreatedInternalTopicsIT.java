@@ -81,7 +81,7 @@ class AutoCreatedInternalTopicsIT {
                     .allSatisfy(topic -> assertThat(topic.partitions()).hasSize(1));
         }
         assertThat(register(node, "second")).isEqualTo(2);
-        assertThat(new HttpProbe(node.http()).get("/admin/alerts").body()).doesNotContain("internal_topic_corrected");
+        assertThat(node.process().story()).doesNotContain("instead of compact");
     }
 
     private static int register(FatJarNode node, String subject) {

@@ -135,9 +135,24 @@ class MarkedNamesTest {
             assertThat(read(World.CALLER, "/admin/tokens")).contains("\"topics\":[\"mine\"],\"groups\":[\"*\"]");
             assertThat(read(World.OPERATOR, "/admin/tokens")).contains("zqx-topic", "zqx-group");
             assertThat(read(World.CALLER, "/topics/mine/stream?from=earliest")).contains("data:");
+            assertMutesAreHidden();
         } finally {
             cleanups.forEach(Runnable::run);
             world.close();
+        }
+    }
+
+    private void assertMutesAreHidden() throws Exception {
+        Map.of("poison", "zqx-group", "schedule_late", "zqx-topic", "failed_jobs", "zqx-deleted", "lag", "readers")
+                .forEach((alert, subject) -> operator(
+                        "POST",
+                        "/admin/alerts/mutes",
+                        "{\"alert\":\"%s\",\"subject\":\"%s\"}".formatted(alert, subject)));
+        for (String route : List.of("/admin/alerts", "/admin/checklist")) {
+            assertThat(read(World.OPERATOR, route)).contains("\"subject\":\"zqx-deleted\"");
+            assertThat(read(World.CALLER, route))
+                    .contains("\"subject\":\"readers\"")
+                    .doesNotContain("zqx");
         }
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists the alerts that the console shows. */
-@Command(name = "list", description = "List the active and pending alerts, and the notices.")
+@Command(name = "list", description = "List the active and pending alerts, the notices, and the mutes in force.")
 final class AlertListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -37,6 +37,16 @@ final class AlertListCommand implements Callable<Integer> {
     }
 
     private void print(AlertList found) {
+        printAlerts(found);
+        if (!found.mutes().isEmpty()) {
+            console.println("");
+            Table mutes = new Table("muted alert", "subject", "muted");
+            found.mutes().forEach(mute -> mutes.row(mute.name(), mute.subject(), mute.duration()));
+            mutes.print(console);
+        }
+    }
+
+    private void printAlerts(AlertList found) {
         if (found.alerts().isEmpty()
                 && found.pending().isEmpty()
                 && found.notices().isEmpty()) {
@@ -56,6 +66,6 @@ final class AlertListCommand implements Callable<Integer> {
                 alert.severity(),
                 alert.mute() != null && alert.mute().muted() ? "muted" : state,
                 Amounts.duration(Math.max(0, nowMs - alert.sinceMs())),
-                alert.message()));
+                (alert.stale() == null ? "" : "Last known state: ") + alert.message()));
     }
 }

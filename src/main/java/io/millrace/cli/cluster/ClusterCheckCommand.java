@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
+import io.millrace.common.text.OneLine;
 import io.millrace.http.checklist.Checklist;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -56,6 +57,10 @@ final class ClusterCheckCommand implements Callable<Integer> {
                 console.println("        Fix: " + finding.fix());
             }
         }
+        checklist
+                .mutes()
+                .forEach(mute -> console.println("Muted " + mute.duration() + ": " + mute.name()
+                        + (mute.subject().isEmpty() ? "" : " for " + OneLine.of(mute.subject())) + "."));
         int count = checklist.findingCount();
         console.println(count == 0 ? "No findings." : DisplayFormat.count(count, "finding") + ".");
     }

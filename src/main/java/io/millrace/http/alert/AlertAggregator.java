@@ -1,10 +1,11 @@
 package io.millrace.http.alert;
 
 import io.millrace.common.Clock;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.BrokerCall.None;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.QuorumStatus;
@@ -12,26 +13,39 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
- * explain is pending and not raised yet. Thread-safe because its state is.
+ * explain is pending and not raised yet. An alert of the {@link AlertLedger} stays until it is seen to be gone. Thread-safe because its state is.
  */
 public final class AlertAggregator {
-    static final String NO_QUORUM = "no_quorum";
+    private static final String NO_QUORUM = "no_quorum";
 
     private static final BrokerCall<None, List<JsonObject>> HERE =
             BrokerCall.ofList("alerts", None.class, JsonObject.class);
 
+    private static final BrokerCall<Groups, List<String>> CONSUMING =
+            BrokerCall.ofList("groups with topics", Groups.class, String.class);
+
+    private static final BrokerCall<None, List<CommitIntervals>> INTERVALS =
+            BrokerCall.ofList("commit intervals", None.class, CommitIntervals.class);
+
+    record CommitIntervals(Map<String, Long> byGroupMs) {}
+
+    record Groups(List<String> ids) {}
+
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
     private final LocalAlertDetector localDetector;
+    private final LedgerReplica ledger;
     private final ConfigService configs;
     private final ScatterGather nodes;
     private final Clock clock;
@@ -50,6 +64,7 @@ public final class AlertAggregator {
             ClusterView cluster,
             Supplier<QuorumStatus> quorum,
             LocalAlertDetector localDetector,
+            LedgerReplica ledger,
             ConfigService configs,
             ScatterGather nodes,
             Clock clock,
@@ -57,6 +72,7 @@ public final class AlertAggregator {
         this.cluster = cluster;
         this.quorum = quorum;
         this.localDetector = localDetector;
+        this.ledger = ledger;
         this.configs = configs;
         this.nodes = nodes;
         this.clock = clock;
@@ -70,37 +86,35 @@ public final class AlertAggregator {
         nodes.serve(
                 HERE,
                 none -> localDetector
-                        .detect(afterMs)
+                        .detect(afterMs, ledger.current())
                         .map(found -> found.stream().map(JsonObject.class::cast).toList()));
+        nodes.serveSync(
+                CONSUMING,
+                groups -> groups.ids().stream().filter(localDetector::hasTopics).toList());
+        nodes.serveSync(INTERVALS, _ -> List.of(new CommitIntervals(localDetector.longCommitIntervalsMs())));
         vertx.setPeriodic(intervalMs, look -> {
             conditions.check(cluster.image(), quorum.get(), clock.nowNanos(), nowMs.getAsLong());
-            localDetector.detect(afterMs);
+            localDetector.detect(afterMs, ledger.current());
             noQuorum();
         });
     }
 
-    /**
-     * All current findings, grouped by status. Immutable.
-     *
-     * @param responded the brokers that responded
-     */
+    /** All current findings, grouped by status. Immutable. */
     record Findings(
             long timeMs,
             List<JsonObject> alerts,
             List<JsonObject> pending,
             List<JsonObject> notices,
-            List<Integer> unresponsive,
-            List<Integer> responded) {
+            List<Integer> unresponsive) {
         Findings {
             alerts = List.copyOf(alerts);
             pending = List.copyOf(pending);
             notices = List.copyOf(notices);
             unresponsive = List.copyOf(unresponsive);
-            responded = List.copyOf(responded);
         }
 
         Findings withAlerts(List<JsonObject> changed) {
-            return new Findings(timeMs, changed, pending, notices, unresponsive, responded);
+            return new Findings(timeMs, changed, pending, notices, unresponsive);
         }
     }
 
@@ -123,40 +137,83 @@ public final class AlertAggregator {
 
     /** Returns whether a name is muted for the whole cluster. */
     public boolean isMuted(String name) {
-        return MutedAlerts.of(configs.effective().alerts().muted())
-                .of(Alerts.of(name, Alerts.NOTICE, ""), nowMs.getAsLong())
-                .isPresent();
+        return muted().of(Alerts.of(name, Alerts.NOTICE, ""), nowMs.getAsLong()).isPresent();
     }
 
-    /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */
-    Future<Findings> findings() {
-        return findings(topic -> true);
-    }
-
-    /** Like {@link #findings()}, with notices only about the topics that a user may describe. */
-    Future<Findings> findings(Predicate<String> visibleTopic) {
-        conditions.check(cluster.image(), quorum.get(), clock.nowNanos(), nowMs.getAsLong());
-        List<Integer> asked = cluster.image().reachableBrokers().stream()
-                .map(BrokerRegistration::nodeId)
+    /** Returns the mutes in force whose subjects a user may describe. */
+    public List<MuteInForce> mutes(CallerPermissions caller) {
+        return muted().inForce(nowMs.getAsLong()).stream()
+                .filter(mute -> mute.isVisibleTo(caller, cluster.image()))
                 .toList();
-        return nodes.query(HERE, BrokerCall.NONE, asked).map(answers -> {
-            List<JsonObject> all = new ArrayList<>(noQuorum());
-            all.addAll(conditions.found());
-            all.addAll(answers.results());
-            all.addAll(unresponsiveAlerts(answers.unresponsive()));
-            MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
-            List<JsonObject> marked = all.stream()
-                    .map(Alerts::named)
-                    .map(alert -> muted.of(alert, nowMs.getAsLong())
-                            .map(mute -> alert.copy()
-                                    .put("muted", true)
-                                    .put("muted_until_ms", mute.untilMs().orElse(null)))
-                            .orElse(alert))
+    }
+
+    MutedAlerts muted() {
+        return MutedAlerts.of(configs.effective().alerts().muted());
+    }
+
+    /** Queries all reachable brokers. */
+    Future<Observation> observe() {
+        conditions.check(cluster.image(), quorum.get(), clock.nowNanos(), nowMs.getAsLong());
+        List<Integer> asked = cluster.image().reachableNodeIds();
+        Future<Set<String>> deleted = deletedGroups(asked);
+        Future<Gathered<JsonObject>> reported = nodes.query(HERE, BrokerCall.NONE, asked);
+        return Future.all(deleted, reported).map(_ -> {
+            Gathered<JsonObject> answers = reported.result();
+            List<JsonObject> quorumAlert = noQuorum();
+            return new Observation(
+                    Stream.of(
+                                    quorumAlert,
+                                    conditions.found(),
+                                    answers.results(),
+                                    unresponsiveAlerts(answers.unresponsive()))
+                            .flatMap(List::stream)
+                            .map(Alerts::named)
+                            .toList(),
+                    asked.stream()
+                            .filter(node -> !answers.unresponsive().contains(node))
+                            .toList(),
+                    answers.unresponsive(),
+                    deleted.result(),
+                    cluster.newestImage(),
+                    quorumAlert.isEmpty(),
+                    afterMs,
+                    nowMs.getAsLong());
+        });
+    }
+
+    /** Returns the commit intervals of the groups that commit rarely, from the coordinators that respond. */
+    Future<Map<String, Long>> longCommitIntervalsMs() {
+        return nodes.query(INTERVALS, BrokerCall.NONE)
+                .map(found -> found.results().stream()
+                        .flatMap(intervals -> intervals.byGroupMs().entrySet().stream())
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)));
+    }
+
+    /** Returns the groups of stale alerts that no coordinator has, or whose topics have been deleted. */
+    private Future<Set<String>> deletedGroups(List<Integer> brokers) {
+        List<String> ids = ledger.current().alerts().values().stream()
+                .map(AlertLedger.Entry::alert)
+                .filter(alert -> Alerts.isStale(alert) && alert.containsKey("group"))
+                .map(alert -> alert.getString("group"))
+                .toList();
+        return nodes.query(CONSUMING, new Groups(ids), ids.isEmpty() ? List.of() : brokers)
+                .map(found -> ids.stream()
+                        .filter(id -> found.unresponsive().isEmpty()
+                                && !found.results().contains(id))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Returns the current findings, with notices only about the topics that a user may describe. */
+    Future<Findings> findings(Predicate<String> visibleTopic) {
+        return observe().map(seen -> {
+            MutedAlerts muted = muted();
+            List<JsonObject> marked = ledger.current().complete(seen).stream()
+                    .map(alert -> muted.mark(alert, seen.timeMs()))
                     .toList();
             Predicate<JsonObject> pending = Alerts::isPending;
             Predicate<JsonObject> notice = Alerts::isNotice;
             return new Findings(
-                    nowMs.getAsLong(),
+                    seen.timeMs(),
                     marked.stream().filter(pending.or(notice).negate()).toList(),
                     marked.stream().filter(pending.and(notice.negate())).toList(),
                     SingleReplicaTopics.restrict(
@@ -164,10 +221,7 @@ public final class AlertAggregator {
                                     marked.stream().filter(notice).toList(), visibleTopic),
                             cluster.image(),
                             visibleTopic),
-                    answers.unresponsive(),
-                    asked.stream()
-                            .filter(node -> !answers.unresponsive().contains(node))
-                            .toList());
+                    seen.unresponsive());
         });
     }
 

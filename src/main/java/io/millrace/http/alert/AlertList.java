@@ -8,6 +8,7 @@ import io.millrace.http.json.Doc;
 import io.millrace.http.json.OneOf;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The current alerts of a cluster. */
@@ -21,7 +22,14 @@ public record AlertList(
         @Doc("Conditions to review that do not affect the cluster's health")
         List<Alert> notices,
 
+        @Doc("Mutes in force, including those whose alert has ended")
+        List<MuteInForce> mutes,
+
         @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {
+
+    public AlertList {
+        mutes = Objects.requireNonNullElse(mutes, List.of()); // A broker of 1.0.0 lists none.
+    }
 
     public record Alert(
             String name,
@@ -38,10 +46,18 @@ public record AlertList(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Boolean pending,
 
+            @Doc("True if this is the last known state, because no broker can currently confirm or resolve the alert")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            Boolean stale,
+
             @Doc("IDs of the unavailable brokers that cause the alert")
             @JsonInclude(JsonInclude.Include.NON_NULL)
             @Nullable
             List<Integer> unavailableBrokers,
+
+            @Doc("The `subject` of a mute that applies to this alert on whichever broker it is reported")
+            String muteSubject,
 
             @JsonUnwrapped Subject subject,
             @JsonUnwrapped @Nullable Mute mute) {
@@ -57,7 +73,9 @@ public record AlertList(
                     read.sinceMs,
                     read.raisedMs,
                     Alerts.isPending(exchanged) ? true : null,
+                    read.stale,
                     read.unavailableBrokers,
+                    Alerts.subject(exchanged),
                     read.subject,
                     read.mute != null && read.mute.muted() ? read.mute : null);
         }
@@ -112,12 +130,13 @@ public record AlertList(
             @Doc("Null if the alert is muted permanently") @Nullable
             Long mutedUntilMs) {}
 
-    static AlertList of(AlertAggregator.Findings found) {
+    static AlertList of(AlertAggregator.Findings found, List<MuteInForce> mutes) {
         return new AlertList(
                 found.timeMs(),
                 bind(found.alerts()),
                 bind(found.pending()),
                 bind(found.notices()),
+                mutes,
                 found.unresponsive());
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The alerts raised and resolved since the last notification. Immutable.
@@ -20,6 +21,10 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> ongoing, List
     static final String TEST = "test";
     /** Alertmanager's end time for an alert that is firing. */
     private static final String NO_END = "0001-01-01T00:00:00Z";
+
+    private static final List<String> LABELS = Stream.of(Alerts.SUBJECTS, List.of("broker"), Alerts.PARTS)
+            .flatMap(List::stream)
+            .toList();
 
     AlertNotification {
         raised = List.copyOf(raised);
@@ -36,6 +41,14 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> ongoing, List
                 select(now, isRaised.negate()),
                 select(delivered, key -> !now.containsKey(key)),
                 timeMs);
+    }
+
+    /** Returns an alert with the labels that it was first sent with, because receivers identify it by them. */
+    static JsonObject withLabelsOf(JsonObject sent, JsonObject alert) {
+        JsonObject same = alert.copy();
+        LABELS.forEach(same::remove);
+        LABELS.stream().filter(sent::containsKey).forEach(label -> same.put(label, sent.getValue(label)));
+        return same;
     }
 
     private static List<JsonObject> select(Map<String, JsonObject> alerts, Predicate<String> byKey) {
@@ -113,7 +126,7 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> ongoing, List
                 .put("name", Alerts.kind(alert))
                 .put("severity", alert.getString("severity"))
                 .put("cluster", clusterId);
-        for (String label : List.of("group", "broker")) {
+        for (String label : LABELS) {
             if (alert.getValue(label) != null) {
                 labels.put(label, String.valueOf(alert.getValue(label)));
             }

@@ -4,27 +4,29 @@ import io.millrace.common.Backoff;
 import io.millrace.common.Clock;
 import io.millrace.common.text.SocketErrorMessages;
 import io.millrace.metadata.ClusterView;
+import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies the configured receivers when alerts are raised and resolved. The controller does this for all brokers;
+ * Updates the {@link AlertLedger}, and notifies the configured receivers of its changes. The controller does this for all brokers;
  * without a quorum, the survivor with the lowest node ID does.
  *
  * <p>Each notification is the difference from the state last delivered. Nothing is queued, and a receiver that was
- * unreachable later gets the then-current state. A new controller assumes that older alerts were already delivered.
+ * unreachable later gets the then-current state. A new controller continues from the latest ledger of a majority.
  * Confined to one event loop.
  */
 public final class AlertNotifier {
@@ -32,9 +34,14 @@ public final class AlertNotifier {
 
     private static final long MAX_BACKOFF_MS = 300_000;
 
+    /** Brokers of 1.0.0 have no ledger, so the wait for a majority of the copies is bounded. */
+    private static final long MAX_TAKEOVER_MS = 30_000;
+
     private final Vertx vertx;
     private final Context context;
     private final AlertAggregator aggregator;
+    private final LedgerReplica ledger;
+    private final Supplier<QuorumStatus> quorum;
     private final AlertReceivers configured;
     private final ClusterView cluster;
     private final Clock clock;
@@ -42,11 +49,12 @@ public final class AlertNotifier {
     private final BooleanSupplier isOurs;
     private final long intervalMs;
 
-    private final LastKnownAlerts lastKnownAlerts = new LastKnownAlerts();
+    private final ConditionAges steadiness = new ConditionAges();
 
     private List<ReceiverState> receivers = List.of();
     private List<Object> settings = List.of();
-    private long controllerSinceMs = -1;
+    private List<LedgerReplica.Copy> copies = List.of();
+    private long takeoverEndMs;
     private boolean checking;
 
     /**
@@ -60,6 +68,8 @@ public final class AlertNotifier {
     public AlertNotifier(
             Vertx vertx,
             AlertAggregator aggregator,
+            LedgerReplica ledger,
+            Supplier<QuorumStatus> quorum,
             AlertReceivers configured,
             ClusterView cluster,
             Clock clock,
@@ -69,23 +79,27 @@ public final class AlertNotifier {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.aggregator = aggregator;
+        this.ledger = ledger;
+        this.quorum = quorum;
         this.configured = configured;
         this.cluster = cluster;
         this.clock = clock;
         this.nowMs = nowMs;
         this.isOurs = isOurs;
         this.intervalMs = intervalMs;
+        this.takeoverEndMs = clock.monotonicMs() + MAX_TAKEOVER_MS;
     }
 
-    /** A receiver and the alerts delivered to it. Confined to the same event loop. */
+    /** A receiver and its latest attempt. Confined to the same event loop. */
     private static final class ReceiverState {
         private final AlertReceiver receiver;
-        private Map<String, JsonObject> delivered = new HashMap<>();
+        private final String id;
         private boolean sending;
         private long backoffMs;
         private long nextMs;
 
-        ReceiverState(AlertReceiver receiver) {
+        ReceiverState(AlertReceiver receiver, String id) {
+            this.id = id;
             this.receiver = receiver;
         }
     }
@@ -96,43 +110,54 @@ public final class AlertNotifier {
     }
 
     private void check() {
-        if (!isOurs.getAsBoolean() && !mustResolveQuorumLoss()) {
-            controllerSinceMs = -1;
+        if (!isOurs.getAsBoolean()) {
+            takeoverEndMs = clock.monotonicMs() + MAX_TAKEOVER_MS;
+            steadiness.observe(List.of(), clock.nowNanos());
             replace(List.of());
             settings = List.of();
             return;
         }
-        if (controllerSinceMs < 0) {
-            controllerSinceMs = nowMs.getAsLong();
-        }
         List<Object> wanted = configured.settings();
         if (!wanted.equals(settings)) {
             settings = wanted;
-            replace(configured.open().stream().map(ReceiverState::new).toList());
+            replace(configured.open().stream()
+                    .map(receiver -> new ReceiverState(receiver, configured.id(receiver)))
+                    .toList());
         }
-        if (receivers.isEmpty() || checking) {
+        if (checking) {
             return;
         }
         checking = true;
-        Future.succeededFuture().compose(begin -> aggregator.findings()).onComplete(found -> {
+        Future<Observation> seen = Future.succeededFuture().compose(_ -> aggregator.observe());
+        Future<List<LedgerReplica.Copy>> read = ledger.read(quorum.get().connected());
+        Future<Map<String, Long>> intervalsMs = aggregator.longCommitIntervalsMs();
+        Future.join(seen, read, intervalsMs).onComplete(done -> {
             checking = false;
-            if (found.succeeded()) {
-                Map<String, JsonObject> standing = new HashMap<>();
-                found.result().alerts().forEach(alert -> standing.put(Alerts.key(alert), alert));
-                Set<Integer> silent = new HashSet<>(cluster.image().brokers().keySet());
-                silent.removeAll(found.result().responded());
-                long now = clock.nowNanos();
-                receivers.forEach(state ->
-                        notifyReceiver(state, lastKnownAlerts.withLastKnown(state.delivered, standing, silent, now)));
+            if (done.failed()) {
+                log.warn("Failed to check the alerts. Retrying in {} ms.", intervalMs, done.cause());
+            } else if (isOurs.getAsBoolean()) {
+                copies = read.result();
+                update(seen.result(), intervalsMs.result());
             }
         });
     }
 
-    /** The survivor that reported a lost quorum also reports its return, because the next controller never saw that alert. */
-    private boolean mustResolveQuorumLoss() {
-        return receivers.stream()
-                .flatMap(state -> state.delivered.values().stream())
-                .anyMatch(alert -> Alerts.kind(alert).equals(AlertAggregator.NO_QUORUM));
+    private void update(Observation seen, Map<String, Long> commitIntervalsMs) {
+        if (2 * copies.size() > cluster.image().voters().size()) {
+            takeoverEndMs = clock.monotonicMs();
+        }
+        if (seen.hasQuorum() && clock.monotonicMs() < takeoverEndMs) {
+            return;
+        }
+        long now = clock.nowNanos();
+        steadiness.observe(seen.watcherIds(ledger.current()), now);
+        ToLongFunction<String> steadyMs = watchers -> steadiness.ageMs(watchers, now);
+        AlertLedger next = ledger.current()
+                .after(seen, steadyMs)
+                .withCommitIntervals(commitIntervalsMs, seen.areCoordinatorsSettled(steadyMs))
+                .withReceivers(receivers.stream().map(state -> state.id).collect(Collectors.toSet()));
+        ledger.replace(next, seen.hasQuorum(), copies, seen.timeMs());
+        receivers.forEach(this::notifyReceiver);
     }
 
     private void replace(List<ReceiverState> next) {
@@ -169,26 +194,26 @@ public final class AlertNotifier {
         return Future.join(sent).map(all -> outcomes);
     }
 
-    private void notifyReceiver(ReceiverState state, Map<String, JsonObject> standing) {
+    private void notifyReceiver(ReceiverState state) {
         if (state.sending || nowMs.getAsLong() < state.nextMs) {
             return;
         }
-        if (state.delivered.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
-            standing.forEach((key, alert) -> {
-                if (alert.getLong("raised_ms") != null
-                        && alert.getLong("raised_ms") < controllerSinceMs - 2 * intervalMs) {
-                    state.delivered.put(key, alert);
-                }
-            });
-        }
-        // A muted alert is not announced. If it was announced before, it stays firing until it really ends.
-        Map<String, JsonObject> announced = new HashMap<>(standing);
-        announced
-                .entrySet()
-                .removeIf(each -> Alerts.isMuted(each.getValue()) && !state.delivered.containsKey(each.getKey()));
-        AlertNotification news = AlertNotification.diff(state.delivered, announced, nowMs.getAsLong());
+        Map<String, JsonObject> delivered = ledger.current().deliveredTo(state.id);
+        Map<String, JsonObject> announced = new HashMap<>();
+        MutedAlerts muted = aggregator.muted();
+        ledger.current().alerts().forEach((key, entry) -> {
+            JsonObject sent = delivered.get(key);
+            JsonObject alert = muted.mark(
+                    sent == null ? entry.alert() : AlertNotification.withLabelsOf(sent, entry.alert()),
+                    nowMs.getAsLong());
+            // A muted alert is not announced. If it was announced before, it stays firing until it really ends.
+            if (sent != null || !Alerts.isMuted(alert)) {
+                announced.put(key, alert);
+            }
+        });
+        AlertNotification news = AlertNotification.diff(delivered, announced, nowMs.getAsLong());
         if (news.isEmpty()) {
-            state.delivered = announced;
+            recordDelivery(state, announced);
             return;
         }
         state.sending = true;
@@ -197,7 +222,7 @@ public final class AlertNotifier {
                 .onComplete(done -> context.runOnContext(back -> {
                     state.sending = false;
                     if (done.succeeded()) {
-                        state.delivered = announced;
+                        recordDelivery(state, announced);
                         state.backoffMs = 0;
                     } else {
                         state.backoffMs = new Backoff(intervalMs, MAX_BACKOFF_MS).nextMs(state.backoffMs);
@@ -209,5 +234,11 @@ public final class AlertNotifier {
                                 SocketErrorMessages.describe(done.cause()));
                     }
                 }));
+    }
+
+    private void recordDelivery(ReceiverState state, Map<String, JsonObject> announced) {
+        AlertLedger next = ledger.current().withDelivered(state.id, announced);
+        boolean changed = next.differsFrom(ledger.current());
+        ledger.replace(next, !quorum.get().isLost(), changed ? copies : List.of(), nowMs.getAsLong());
     }
 }

@@ -8,11 +8,13 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -67,6 +69,15 @@ public final class AlertReceivers {
         return key.equals(AlertConfig.WEBHOOK_URL)
                 ? List.of(config.webhook())
                 : List.of(config.mailServer(), config.mailFrom(), config.mailTo());
+    }
+
+    /** Returns an ID of a receiver that is the same on every broker, and changes with its address. It reveals no password. */
+    String id(AlertReceiver receiver) {
+        AlertConfig config = configs.effective().alerts();
+        String address = receiver instanceof Tracked tracked && tracked.key.equals(AlertConfig.WEBHOOK_URL)
+                ? config.webhook().reveal()
+                : receiver + " " + config.mailTo();
+        return UUID.nameUUIDFromBytes(address.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Opens the receivers, which the caller must close. One with invalid settings fails every delivery. */

@@ -29,7 +29,8 @@ public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
     private static final String NAME_DOC = "Name of the alert, such as lag";
-    private static final String SUBJECT_DOC = "Group or broker of the alert. Omit it for a cluster-wide alert";
+    private static final String SUBJECT_DOC =
+            "Group, topic, table, link or broker of the alert. Omit it for a cluster-wide alert";
 
     private final AlertAggregator aggregator;
     private final AlertNotifier notifier;
@@ -122,7 +123,8 @@ public final class AlertResource {
                 .findings(request.permissions()::canSeeTopic)
                 .compose(found -> hotPartitions
                         .forCaller(found.alerts(), request)
-                        .map(alerts -> AlertList.of(found.withAlerts(alerts))));
+                        .map(alerts ->
+                                AlertList.of(found.withAlerts(alerts), aggregator.mutes(request.permissions()))));
     }
 
     /** Sends a test notification to the receivers and returns the results. */

@@ -22,6 +22,14 @@ final class Alerts {
     /** Brokers exchange this field with those of 1.0.0-rc1. The API calls it {@code pending}. */
     private static final String PENDING = "young";
 
+    private static final String STALE = "stale";
+
+    /** The fields that name what an alert is about, other than a broker. */
+    static final List<String> SUBJECTS = List.of("group", "topic", "table", "link");
+
+    /** The fields that distinguish the alerts of one broker. */
+    static final List<String> PARTS = List.of("path", "port");
+
     private static final int MAX_LISTED_NAMES = 3;
 
     private Alerts() {}
@@ -51,6 +59,28 @@ final class Alerts {
         return alert.getBoolean(PENDING, false);
     }
 
+    /** Returns a copy that shows the last known state. */
+    static JsonObject stale(JsonObject alert) {
+        return alert.copy().put(STALE, true);
+    }
+
+    static boolean isStale(JsonObject alert) {
+        return alert.getBoolean(STALE, false);
+    }
+
+    /** Returns a report that keeps an alert firing, but cannot raise it. */
+    static JsonObject undecided(JsonObject alert) {
+        return stale(alert).put(PENDING, true);
+    }
+
+    /** Returns a report as the continuation of an alert that was raised earlier, possibly by another broker. */
+    static JsonObject continuing(JsonObject report, JsonObject raised) {
+        JsonObject alert =
+                report.copy().put("since_ms", raised.getLong("since_ms")).put("raised_ms", raised.getLong("raised_ms"));
+        alert.remove(PENDING);
+        return alert;
+    }
+
     static boolean isMuted(JsonObject alert) {
         return alert.getBoolean("muted", false);
     }
@@ -69,16 +99,28 @@ final class Alerts {
         return alert.copy().put("alert", name).put("name", name);
     }
 
-    /** Returns the alert's group or broker, or an empty string for a cluster-wide alert. */
-    static String subject(JsonObject alert) {
-        return Optional.ofNullable(alert.getValue("group"))
-                .or(() -> Optional.ofNullable(alert.getValue("broker")))
-                .map(String::valueOf)
-                .orElse("");
+    /** Returns whether the alert is about its broker. Other alerts only name the broker that currently reports them. */
+    static boolean isOfBroker(JsonObject alert) {
+        return alert.containsKey("broker")
+                && SUBJECTS.stream().noneMatch(alert::containsKey)
+                && !AlertKinds.followsLeaders(kind(alert));
     }
 
-    /** Returns the alert's identity, which is stable while it is active, unlike its message. */
+    /** Returns the alert's group, topic, table, link or broker, or an empty string for a cluster-wide alert. */
+    static String subject(JsonObject alert) {
+        return first(alert, SUBJECTS)
+                .orElseGet(() -> isOfBroker(alert) ? String.valueOf(alert.getValue("broker")) : "");
+    }
+
+    /** Returns the alert's identity, which is the same whichever broker reports it. */
     static String key(JsonObject alert) {
-        return kind(alert) + ":" + subject(alert);
+        // The alert of a DLQ names a group only while no other group uses that DLQ.
+        boolean isOfTopic = alert.containsKey("topic") && kind(alert).equals("failed_jobs");
+        return kind(alert) + ":" + (isOfTopic ? alert.getString("topic") : subject(alert))
+                + first(alert, PARTS).map(part -> ":" + part).orElse("");
+    }
+
+    private static Optional<String> first(JsonObject alert, List<String> fields) {
+        return fields.stream().filter(alert::containsKey).findFirst().map(alert::getString);
     }
 }

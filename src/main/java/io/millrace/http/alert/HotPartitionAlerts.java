@@ -55,7 +55,7 @@ public final class HotPartitionAlerts implements AlertSource {
                 .filter(alert -> !isHot(alert) || request.permissions().canSeeTopic(alert.getString("topic")))
                 .toList();
         List<Integer> leaders = visible.stream()
-                .filter(alert -> isHot(alert) && mayRead(request, alert.getString("topic")))
+                .filter(alert -> isHot(alert) && !Alerts.isStale(alert) && mayRead(request, alert.getString("topic")))
                 .map(alert -> alert.getInteger("broker"))
                 .toList();
         return nodes.query(KEYS_HERE, request, leaders)

@@ -3,6 +3,7 @@ package io.millrace.http.alert;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.EmbeddedMessage;
+import io.millrace.coordinator.group.monitor.GroupAlert;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.HealthCheck;
 import io.millrace.monitoring.BrokerDiagnostics;
@@ -87,8 +88,20 @@ public final class LocalAlertDetector {
      * the first request that sees them.
      *
      * @param afterMs how long the broker may be unhealthy before an alert is raised
+     * @param firing the alerts of the cluster, of which a group's new coordinator takes over those that it cannot judge yet
      */
-    Future<JsonArray> detect(long afterMs) {
+    Future<JsonArray> detect(long afterMs, AlertLedger firing) {
+        groups.inherit(
+                firing.alerts().values().stream()
+                        .map(AlertLedger.Entry::alert)
+                        .flatMap(alert -> GroupAlert.Kind.ofLabel(Alerts.kind(alert)).stream()
+                                .map(kind -> new GroupAlert(
+                                        kind,
+                                        Alerts.subject(alert),
+                                        alert.getString("message"),
+                                        alert.getLong("raised_ms"))))
+                        .toList(),
+                firing.commitIntervalsMs());
         return logDirs.describeDisks().map(directories -> {
             List<JsonObject> found = new ArrayList<>();
             List<LocalAlert> reported = sources.stream()
@@ -124,15 +137,30 @@ public final class LocalAlertDetector {
                     conditionAges.ageMs(name(alert), now),
                     unwell.contains(alert) && !Alerts.isNotice(alert) ? afterMs : 0,
                     nowMs.getAsLong()));
-            groups.alerts()
-                    .forEach(alert -> found.add(Alerts.of(alert.kind().label(), Alerts.WARNING, alert.message())
-                            .put("group", alert.groupId())
-                            .put("since_ms", alert.raisedMs())
-                            .put("raised_ms", alert.raisedMs())));
+            groups.alerts().forEach(alert -> found.add(toJson(alert)));
+            groups.undecidedAlerts().forEach(alert -> found.add(Alerts.undecided(toJson(alert))));
             JsonArray all = new JsonArray();
             found.forEach(alert -> all.add(alert.put("broker", nodeId)));
             return all;
         });
+    }
+
+    Map<String, Long> longCommitIntervalsMs() {
+        return groups.longCommitIntervalsMs();
+    }
+
+    /** Returns whether this broker coordinates a group, and the group has a topic. */
+    boolean hasTopics(String groupId) {
+        return Optional.ofNullable(groups.summaries().get(groupId))
+                .flatMap(group -> group.topics().findAny())
+                .isPresent();
+    }
+
+    private static JsonObject toJson(GroupAlert alert) {
+        return Alerts.of(alert.kind().label(), Alerts.WARNING, alert.message())
+                .put("group", alert.groupId())
+                .put("since_ms", alert.raisedMs())
+                .put("raised_ms", alert.raisedMs());
     }
 
     /** Returns an identity that is stable while the condition lasts. */

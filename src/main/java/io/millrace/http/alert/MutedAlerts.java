@@ -22,7 +22,7 @@ record MutedAlerts(List<Mute> mutes) {
         mutes = List.copyOf(mutes);
     }
 
-    /** One muted alert, identified as in {@link Alerts#key}, and the expiry. Immutable. */
+    /** One muted alert, identified by its name and its {@link Alerts#subject}, and the expiry. Immutable. */
     record Mute(String kind, String subject, Optional<Long> untilMs) {
         boolean isExpired(long nowMs) {
             return untilMs.filter(until -> until <= nowMs).isPresent();
@@ -31,6 +31,15 @@ record MutedAlerts(List<Mute> mutes) {
         /** Returns whether this entry is for the alert. An earlier version may have stored it under a former name. */
         boolean isFor(String name) {
             return FormerAlertNames.current(kind).equals(name);
+        }
+
+        /** Any alert that is not about a group can also be muted for a broker that reports it. */
+        private boolean covers(JsonObject alert) {
+            return subject.equals(Alerts.subject(alert))
+                    || subject.equals(alert.getString("topic"))
+                    || (!alert.containsKey("group")
+                            && alert.containsKey("broker")
+                            && subject.equals(String.valueOf(alert.getValue("broker"))));
         }
 
         String format() {
@@ -62,11 +71,31 @@ record MutedAlerts(List<Mute> mutes) {
         return new MutedAlerts(mutes);
     }
 
+    /** Returns the entries that have not expired, whether or not their alerts are active. */
+    List<MuteInForce> inForce(long nowMs) {
+        return mutes.stream()
+                .filter(mute -> !mute.isExpired(nowMs))
+                .map(mute -> new MuteInForce(
+                        FormerAlertNames.current(mute.kind()),
+                        mute.subject(),
+                        mute.untilMs().orElse(null)))
+                .toList();
+    }
+
+    /** Returns the alert, with {@code muted} and {@code muted_until_ms} if it is muted. */
+    JsonObject mark(JsonObject alert, long nowMs) {
+        return of(alert, nowMs)
+                .map(mute -> alert.copy()
+                        .put("muted", true)
+                        .put("muted_until_ms", mute.untilMs().orElse(null)))
+                .orElse(alert);
+    }
+
     /** Returns the entry that currently mutes an alert, if any. */
     Optional<Mute> of(JsonObject alert, long nowMs) {
         return mutes.stream()
                 .filter(mute -> mute.isFor(Alerts.kind(alert)))
-                .filter(mute -> mute.subject().equals(Alerts.subject(alert)))
+                .filter(mute -> mute.covers(alert))
                 .filter(mute -> !mute.isExpired(nowMs))
                 .findFirst();
     }

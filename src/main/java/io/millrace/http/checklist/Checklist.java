@@ -1,10 +1,21 @@
 package io.millrace.http.checklist;
 
+import io.millrace.http.alert.MuteInForce;
 import io.millrace.http.json.Doc;
 import java.util.List;
+import java.util.Objects;
 
 /** The result of the production checklist. Immutable. */
-public record Checklist(List<Check> checks) {
+public record Checklist(
+        List<Check> checks,
+
+        @Doc("Mutes in force, including those whose alert has ended. They are not findings")
+        List<MuteInForce> mutes) {
+
+    public Checklist {
+        mutes = Objects.requireNonNullElse(mutes, List.of()); // A broker of 1.0.0 lists none.
+    }
+
     public record Check(
             String name,
             @Doc("What was examined or measured") String summary,

@@ -134,9 +134,11 @@ public final class ChecklistResource {
                         }
                     });
         }
-        return new Checklist(sections.stream()
-                .map(section -> section.finish(alerts::isMuted))
-                .toList());
+        return new Checklist(
+                sections.stream()
+                        .map(section -> section.finish(alerts::isMuted))
+                        .toList(),
+                alerts.mutes(request.permissions()));
     }
 
     private static Section receivers(List<ReceiverStatus> statuses) {

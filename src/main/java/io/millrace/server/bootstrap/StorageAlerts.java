@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Raises alerts for the logs that this broker has lost, cannot open or has set aside. Thread-safe because it has no mutable state. */
 final class StorageAlerts implements AlertSource {
-    /** Nothing ends a loss, so its alert lasts until the next restart, and at most this long. */
+    /** Nothing ends a loss, so its alert lasts this long. */
     private static final long LOSS_ALERT_MS = Duration.ofDays(1).toMillis();
 
     private final int nodeId;

@@ -37,6 +37,25 @@ class MutedAlertsTest {
     }
 
     @Test
+    void followATopicToAnotherBroker() {
+        JsonObject late = Alerts.of("schedule_late", Alerts.WARNING, "It is late.")
+                .put("topic", "jobs")
+                .put("broker", 2);
+
+        assertThat(MutedAlerts.of(List.of("schedule_late:jobs")).of(late, 0)).isPresent();
+        assertThat(MutedAlerts.of(List.of("schedule_late:2")).of(late, 0)).isPresent();
+        assertThat(MutedAlerts.of(List.of("schedule_late:1")).of(late, 0)).isEmpty();
+    }
+
+    @Test
+    void areInForceUntilTheyExpire() {
+        MutedAlerts muted = MutedAlerts.of(List.of("standstill:g", "lag:g@2000", "poison:g@1000"));
+
+        assertThat(muted.inForce(1_000))
+                .containsExactly(new MuteInForce("group_stalled", "g", null), new MuteInForce("lag", "g", 2_000L));
+    }
+
+    @Test
     void takeNothingFromWhatSomebodyTypedWrongly() {
         assertThat(MutedAlerts.of(List.of("lag", "lag:x@soon", "lag:%zz", "")).mutes())
                 .isEmpty();

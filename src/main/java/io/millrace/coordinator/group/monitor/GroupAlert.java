@@ -1,5 +1,8 @@
 package io.millrace.coordinator.group.monitor;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
  * An alert about a group. A group has at most one alert of each kind. Immutable.
  *
@@ -43,6 +46,17 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
 
         Kind(String label) {
             this.label = label;
+        }
+
+        public static Optional<Kind> ofLabel(String label) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.label.equals(label))
+                    .findFirst();
+        }
+
+        /** Returns whether the group's coordinator finds it by polling. The leaders of its partitions raise the others on events. */
+        public boolean isPolled() {
+            return this != DEAD_LETTERS && this != DEAD_LETTER_FLOOD && this != DELIVERY_LIMIT;
         }
 
         /** Returns the name used in logs, events and metrics. */

@@ -76,6 +76,21 @@ public final class GroupAlerts {
         }
     }
 
+    /** Drops the state of a group that another broker may coordinate now. That does not resolve its alerts. */
+    void handOver(String groupId) {
+        groups.remove(groupId);
+        active.values().forEach(ofKind -> ofKind.remove(groupId));
+    }
+
+    /** Returns whether the checks of a group have neither raised this alert, nor shown that its condition is gone. */
+    boolean isUndecided(GroupAlert alert) {
+        GroupAlertState group = groups.get(alert.groupId());
+        Hysteresis condition = group == null ? null : group.conditions.get(alert.kind());
+        return condition != null
+                && !condition.isCleared()
+                && !active.getOrDefault(alert.kind(), Map.of()).containsKey(alert.groupId());
+    }
+
     /** Returns the changes since the last call. */
     public Changes drainChanges() {
         Changes changes = new Changes(

@@ -30,6 +30,9 @@ final class HealthEvaluator {
     /** Data loss is no longer imminent above this multiple of the warning time. */
     private static final double LOSS_CLEAR_FACTOR = 1.5;
 
+    /** The commit from before the first check, and the two around the first interval that is observed as a whole. */
+    private static final int COMMITS_TO_MEASURE = 3;
+
     private final AlertRules rules;
     private final long windowMs;
     private final Map<TopicPartition, PartitionProgress> partitions = new HashMap<>();
@@ -40,6 +43,8 @@ final class HealthEvaluator {
     private long checkedMs;
     private long lastCommitMs = NEVER;
     private long commitIntervalMs;
+    private long inheritedIntervalMs;
+    private int commitsSeen;
     private long blockedSinceMs = NEVER;
 
     /** A member's trend, and when it last advanced in a partition with a backlog. */
@@ -64,6 +69,15 @@ final class HealthEvaluator {
                     ? health.losingRecordsIn(0)
                     : new RecentFailures().observe(partition).limit(health);
         });
+    }
+
+    /** Sets the commit interval that an earlier coordinator has measured. It applies until this one has measured its own. */
+    void inheritCommitInterval(long intervalMs) {
+        inheritedIntervalMs = intervalMs;
+    }
+
+    long commitIntervalMs() {
+        return commitsSeen < COMMITS_TO_MEASURE ? Math.max(commitIntervalMs, inheritedIntervalMs) : commitIntervalMs;
     }
 
     /** Records one check, and returns it with the health of its partitions. */
@@ -117,6 +131,7 @@ final class HealthEvaluator {
         long commitMs =
                 group.sinceCommitMs().map(sinceMs -> checkedMs - sinceMs).orElse(NEVER);
         if (commitMs != NEVER && commitMs != lastCommitMs) {
+            commitsSeen = Math.min(COMMITS_TO_MEASURE, commitsSeen + 1);
             long waitedMs = partitions.values().stream()
                     .mapToLong(each -> each.waitingMs(checkedMs))
                     .max()
@@ -265,7 +280,7 @@ final class HealthEvaluator {
 
     /** Extends a time limit to two of the group's commit intervals. */
     private long allowingForCommits(long limitMs) {
-        return Math.max(limitMs, 2 * commitIntervalMs);
+        return Math.max(limitMs, 2 * commitIntervalMs());
     }
 
     private boolean isRebalanceBlocked() {

@@ -14,9 +14,10 @@ final class Hysteresis {
     }
 
     private final long clearAfterMs;
-    private Level level = Level.GOOD;
+    private Level level = Level.BETWEEN;
     private long levelSinceMs;
     private boolean raised;
+    private boolean cleared;
 
     Hysteresis(long clearAfterMs) {
         this.clearAfterMs = clearAfterMs;
@@ -31,13 +32,16 @@ final class Hysteresis {
         long heldMs = nowMs - levelSinceMs;
         if (level == Level.BAD) {
             raised = true;
+            cleared = false;
         } else if (level == Level.GOOD && heldMs >= clearAfterMs) {
             raised = false;
+            cleared = true;
         }
         return raised;
     }
 
-    boolean isRaised() {
-        return raised;
+    /** Returns whether the condition has been seen to be gone. A new one is neither raised nor cleared. */
+    boolean isCleared() {
+        return cleared;
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The lag monitoring state of the groups that a broker coordinates: a summary of each group, plus alerts and history
@@ -34,6 +35,7 @@ public final class MonitoredGroups {
     private final LagHistory history = new LagHistory(KEPT_ROUNDS, KEPT_GROUPS, KEPT_PARTITIONS);
 
     private final BiConsumer<String, Rebalance> onRebalance;
+    private Map<String, Long> inheritedIntervalsMs = Map.of();
     private int untrackedWithMembers;
 
     /**
@@ -63,11 +65,7 @@ public final class MonitoredGroups {
         String groupId = check.groupId();
         idsByShard.computeIfAbsent(shard, _ -> new HashSet<>()).add(groupId);
         boolean isTracked = tracked.offer(check);
-        GroupLag group = isTracked && alerting
-                ? evaluators
-                        .computeIfAbsent(groupId, _ -> new HealthEvaluator(rules))
-                        .evaluate(check)
-                : evaluateOnce(check, alerting);
+        GroupLag group = isTracked && alerting ? evaluate(check) : evaluateOnce(check, alerting);
         GroupSummary summary = GroupSummary.of(group);
         summaries.put(groupId, isTracked ? summary : summary.withoutPartitions());
         if (!isTracked) {
@@ -81,6 +79,27 @@ public final class MonitoredGroups {
         } else {
             alerts.remove(groupId);
         }
+    }
+
+    private GroupLag evaluate(GroupLag check) {
+        HealthEvaluator evaluator = evaluators.computeIfAbsent(check.groupId(), _ -> new HealthEvaluator(rules));
+        evaluator.inheritCommitInterval(inheritedIntervalsMs.getOrDefault(check.groupId(), 0L));
+        return evaluator.evaluate(check);
+    }
+
+    /** Sets the {@link #longCommitIntervalsMs} of the cluster, without which a new coordinator would take those groups for stopped. */
+    public void inheritCommitIntervals(Map<String, Long> intervalsMs) {
+        inheritedIntervalsMs = intervalsMs;
+    }
+
+    /** Returns, by group ID, the commit intervals that are long enough to extend the time limits of alerts. */
+    public Map<String, Long> longCommitIntervalsMs() {
+        long limitMs = Math.min(rules.ownerlessMs(), rules.stalledMs());
+        return evaluators.entrySet().stream()
+                .filter(group -> 2 * group.getValue().commitIntervalMs() > limitMs)
+                .limit(KEPT_GROUPS)
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, group -> group.getValue().commitIntervalMs()));
     }
 
     private GroupLag evaluateOnce(GroupLag check, boolean alerting) {
@@ -123,6 +142,7 @@ public final class MonitoredGroups {
         List<String> gone = idsByShard.getOrDefault(shard, Set.of()).stream()
                 .filter(id -> !groupIds.contains(id))
                 .toList();
+        gone.forEach(alerts::handOver);
         gone.forEach(groupId -> remove(shard, groupId));
     }
 
@@ -137,6 +157,11 @@ public final class MonitoredGroups {
     /** Returns how the alerts have changed in the round. */
     public GroupAlerts.Changes endRound() {
         return alerts.drainChanges();
+    }
+
+    /** Returns those of the cluster's alerts that are about groups of this broker, and that it cannot judge yet. */
+    public List<GroupAlert> undecided(List<GroupAlert> firing) {
+        return firing.stream().filter(alerts::isUndecided).toList();
     }
 
     /** The groups with members that were checked in this round and could not be tracked. */

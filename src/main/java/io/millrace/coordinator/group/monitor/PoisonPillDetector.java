@@ -28,8 +28,9 @@ final class PoisonPillDetector {
         Set<String> members =
                 look.view().members().stream().map(MemberView::memberId).collect(Collectors.toSet());
         List<PartitionLag> behind = look.partitions().stream()
-                .filter(partition ->
-                        partition.start().isEmpty() && partition.lag().orElse(0L) > 0)
+                // While its leader is unavailable, a partition is assumed to be as it was.
+                .filter(partition -> partition.start().isEmpty()
+                        && partition.lag().map(lag -> lag > 0).orElse(ownerLosses.containsKey(partition.partition())))
                 .toList();
         ownerLosses
                 .keySet()

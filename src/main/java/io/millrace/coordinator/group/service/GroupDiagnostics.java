@@ -38,4 +38,13 @@ public interface GroupDiagnostics {
 
     /** Returns the active alerts as of the latest monitoring round. */
     List<GroupAlert> alerts();
+
+    /** Sets what earlier coordinators have found: the group alerts that are firing, and the {@link #longCommitIntervalsMs}. */
+    void inherit(List<GroupAlert> firing, Map<String, Long> commitIntervalsMs);
+
+    /** Returns the commit intervals of the groups that commit rarely, by group ID. */
+    Map<String, Long> longCommitIntervalsMs();
+
+    /** Returns the inherited alerts of this broker's groups that it has neither confirmed nor seen to be gone. */
+    List<GroupAlert> undecidedAlerts();
 }

@@ -58,6 +58,10 @@ public final class GroupMonitor implements GroupDiagnostics {
     private final Promise<Context> worker = Promise.promise();
 
     private volatile List<GroupAlert> alerts = List.of();
+    private volatile List<GroupAlert> inherited = List.of();
+    private volatile List<GroupAlert> undecided = List.of();
+    private volatile Map<String, Long> inheritedIntervalsMs = Map.of();
+    private volatile Map<String, Long> longCommitIntervalsMs = Map.of();
     private volatile boolean stopped;
     private long round;
     private boolean running;
@@ -127,6 +131,7 @@ public final class GroupMonitor implements GroupDiagnostics {
 
     private Future<Void> runRound() {
         reader.removeExpiredLookups();
+        monitored.inheritCommitIntervals(inheritedIntervalsMs);
         monitored.beginRound(clock.nowMs());
         int budget = (int) Math.min(maxTrackedWeight, MAX_ROUND_BUDGET);
         return new GroupMonitorRound(++round, budget, shards.all(), carryOver, monitored, this::lags, reader).run();
@@ -139,6 +144,8 @@ public final class GroupMonitor implements GroupDiagnostics {
     private void publish() {
         GroupAlerts.Changes changes = monitored.endRound();
         alerts = changes.active();
+        longCommitIntervalsMs = monitored.longCommitIntervalsMs();
+        undecided = monitored.undecided(inherited);
         changes.raised().forEach(alert -> log.warn("ALERT {}: {}", alert.kind().label(), alert.message()));
         changes.cleared()
                 .forEach(alert -> log.info("Alert {} resolved: {}", alert.kind().label(), alert.message()));
@@ -186,5 +193,21 @@ public final class GroupMonitor implements GroupDiagnostics {
     @Override
     public List<GroupAlert> alerts() {
         return Stream.concat(alerts.stream(), raised.active().stream()).toList();
+    }
+
+    @Override
+    public void inherit(List<GroupAlert> firing, Map<String, Long> commitIntervalsMs) {
+        inherited = List.copyOf(firing);
+        inheritedIntervalsMs = Map.copyOf(commitIntervalsMs);
+    }
+
+    @Override
+    public Map<String, Long> longCommitIntervalsMs() {
+        return longCommitIntervalsMs;
+    }
+
+    @Override
+    public List<GroupAlert> undecidedAlerts() {
+        return undecided;
     }
 }

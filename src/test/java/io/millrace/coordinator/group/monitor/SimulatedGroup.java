@@ -90,6 +90,19 @@ final class SimulatedGroup {
         raised.clear();
     }
 
+    /** The new coordinator also gets what the alert ledger has. */
+    void moveCoordinator() {
+        Map<String, Long> intervalsMs = monitored.longCommitIntervalsMs();
+        restartBroker();
+        monitored.inheritCommitIntervals(intervalsMs);
+    }
+
+    /** Returns whether the coordinator reports an alert that is firing in the cluster, as active or as undecided. */
+    boolean keepsFiring(GroupAlert alert) {
+        return monitored.endRound().active().stream().anyMatch(active -> active.kind() == alert.kind())
+                || !monitored.undecided(List.of(alert)).isEmpty();
+    }
+
     private static MonitoredGroups newMonitor() {
         return new MonitoredGroups(AlertRules.DEFAULTS, 1_000, (group, rebalance) -> {});
     }

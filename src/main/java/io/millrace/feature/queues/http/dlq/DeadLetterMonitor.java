@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts the unresolved records of each DLQ whose first partition this broker leads. It uses only stored state, so the counts survive
- * restarts and failovers. A DLQ that cannot be counted is left out. One round runs at a time.
+ * restarts and failovers. A DLQ that cannot be counted keeps its previous count. One round runs at a time.
  */
 record DeadLetterMonitor(DeadLetterRoutes.Dependencies broker, DeadLetterTopicLookup topics, DeadLetterViews views) {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterMonitor.class);
@@ -25,10 +25,12 @@ record DeadLetterMonitor(DeadLetterRoutes.Dependencies broker, DeadLetterTopicLo
 
     void start(UnresolvedDeadLetters results) {
         broker.vertx()
-                .setTimer(INTERVAL_MS, due -> round().onSuccess(results::set).onComplete(done -> start(results)));
+                .setTimer(
+                        INTERVAL_MS,
+                        due -> round(results).onSuccess(results::set).onComplete(done -> start(results)));
     }
 
-    private Future<List<Count>> round() {
+    private Future<List<Count>> round(UnresolvedDeadLetters previous) {
         List<Count> counts = new ArrayList<>();
         List<TopicRegistration> led = topics.all().stream()
                 .filter(dlq ->
@@ -38,6 +40,7 @@ record DeadLetterMonitor(DeadLetterRoutes.Dependencies broker, DeadLetterTopicLo
                         led,
                         dlq -> count(dlq).map(counts::add).otherwise(failure -> {
                             log.debug("Failed to count the unresolved records of DLQ {}.", dlq.name(), failure);
+                            previous.of(dlq.name()).ifPresent(counts::add);
                             return false;
                         }))
                 .map(counts);

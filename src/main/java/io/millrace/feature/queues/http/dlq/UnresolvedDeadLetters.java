@@ -8,6 +8,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LocalAlert;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The gauge and the alert for the unresolved records of the DLQs that this broker checks. Thread-safe because its state is one snapshot. */
 public final class UnresolvedDeadLetters implements MetricsSource, AlertSource {
@@ -23,6 +24,10 @@ public final class UnresolvedDeadLetters implements MetricsSource, AlertSource {
      * @param recent how many of them failed within {@link #RECENT_MS}
      */
     record Count(String topic, List<String> groups, OpenCount open, OpenCount recent) {}
+
+    Optional<Count> of(String topic) {
+        return counts.stream().filter(count -> count.topic().equals(topic)).findFirst();
+    }
 
     void set(List<Count> latest) {
         counts = List.copyOf(latest);
