@@ -71,6 +71,7 @@ final class CodingRules {
             "http.checklist.ChecklistResource",
             "http.clients.TopicActivityResource",
             "http.deleted.DeletedTopicDescriptions",
+            "http.records.ExpiryCheck",
             "http.records.RecordProducer",
             "http.server.HttpClientTracker",
             "http.stream.StreamCheckpoints",
