@@ -292,6 +292,12 @@ class QueueCommandTest {
         failOneJob("named", "named");
         assertThat(succeed("queue failed named")).startsWith("named-0-1 ");
         assertThat(succeed("queue redrive named 0:0 --dry-run")).contains("1 failed job");
+        String topicId = call("GET", path + "/failed", "")
+                .getJsonArray("records")
+                .getJsonObject(0)
+                .getString("topic_id");
+        assertThat(succeed("queue redrive named --dry-run named-0-1." + topicId.substring(0, 8)))
+                .contains("1 failed job");
 
         Run redrive = run("queue redrive named named-0-0 named-0-1");
 

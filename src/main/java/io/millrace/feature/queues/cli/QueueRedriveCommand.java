@@ -113,12 +113,13 @@ final class QueueRedriveCommand implements Callable<Integer> {
         Set<String> chosen = Set.copyOf(ids);
         Set<String> unknown = new LinkedHashSet<>(ids);
         Set<String> found = new LinkedHashSet<>();
-        Consumer<JsonObject> select = job -> Stream.of(HeldJob.idOf(job), job.getString("id"))
-                .filter(chosen::contains)
-                .forEach(id -> {
-                    unknown.remove(id);
-                    found.add(job.getString("id"));
-                });
+        Consumer<JsonObject> select =
+                job -> Stream.of(HeldJob.idOf(job), HeldJob.idOf(job) + HeldJob.topicSuffix(job), job.getString("id"))
+                        .filter(chosen::contains)
+                        .forEach(id -> {
+                            unknown.remove(id);
+                            found.add(job.getString("id"));
+                        });
         if (ids.stream().allMatch(POSITION.asMatchPredicate())) {
             for (String id : ids) {
                 QueueSelection.forEachFailed(broker, path, id, 1, select);

@@ -14,6 +14,9 @@ final class FailedJobMessages {
             @JsonUnwrapped AppRecord record,
             @Doc("Identifies this failure in a redrive") String id,
 
+            @Doc("The ID of the topic in which the record failed, if it is known") @Nullable
+            String topicId,
+
             @Doc("`delivery-limit`, `rejected`, `expired`, `compacted`, or `nack` if an operator moved the record")
             String reason,
 

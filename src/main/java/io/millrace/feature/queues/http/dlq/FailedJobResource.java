@@ -88,7 +88,7 @@ final class FailedJobResource {
                         AppRecordWriter.ENCODING)
                 .responseExample("""
                         {"records":[{"topic":"orders","partition":2,"offset":41,"timestamp":1767225600000,"key":"c1",
-                        "value":{"total":19.90},"headers":{},"id":"0:7","reason":"rejected","error":"no such customer",
+                        "value":{"total":19.90},"headers":{},"id":"0:7","topic_id":"q1Sh-9_ISia_zwGINzRvyQ","reason":"rejected","error":"no such customer",
                         "delivery_count":1,"failed_at":1767225601000}],"next":null,"warnings":[]}""")
                 .onUndelivered(scans::onDisconnect)
                 .handle(FailedJobs.class, request -> scans.run(request, caller -> list(request, caller)));
@@ -158,7 +158,13 @@ final class FailedJobResource {
                     record.topic(), record.partition(), record.offset(), record.timestampMs(), null, null, List.of());
         }
         return new FailedJob(
-                writer.convert(record), idOf(job), headers.reason(), error, headers.deliveries(), job.timestampMs());
+                writer.convert(record),
+                idOf(job),
+                headers.sourceId().map(String::valueOf).orElse(null),
+                headers.reason(),
+                error,
+                headers.deliveries(),
+                job.timestampMs());
     }
 
     private Future<RedrivenJobs> redrive(ApiRequest request, RedriveJobs body, ScanCaller caller) {
