@@ -1,7 +1,6 @@
 package io.millrace.http;
 
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.TopicRegistration;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -34,11 +33,6 @@ public final class PlanId {
                             + " was changed or created again after the plan was made. Review the current plan.");
         }
         return id;
-    }
-
-    /** As {@link #verify(ApiRequest, String, Object...)}, for a change to one topic. */
-    public static String verify(ApiRequest request, TopicRegistration topic) {
-        return verify(request, "topic " + topic.name(), topic.id());
     }
 
     public static String of(Object... identities) {

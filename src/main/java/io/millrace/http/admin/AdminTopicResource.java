@@ -247,7 +247,7 @@ public final class AdminTopicResource {
 
     private Future<TopicConfigPlan> alter(ApiRequest request, ConfigPlan.Request body) {
         TopicRegistration topic = views.topic(request);
-        String planId = PlanId.verify(request, topic);
+        String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         boolean dryRun = request.dryRun();
         AlterConfig command =
                 body.toCommand(new AlterConfig.TopicTarget(topic.name())).byReaderOf(request.permissions()::mayRead);
@@ -272,7 +272,7 @@ public final class AdminTopicResource {
 
     private Future<AddedPartitions> addPartitions(ApiRequest request, PartitionCount body) {
         TopicRegistration topic = views.topic(request);
-        String planId = PlanId.verify(request, topic);
+        String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         String name = topic.name();
         List<String> warnings = configs.effective(topic).cleanupCompact()
                 ? List.of(TopicChangeWarnings.ofCompactedPartitions(name))

@@ -136,7 +136,7 @@ public final class TopicPurge {
 
     private Future<PurgePlan> purge(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        String planId = PlanId.verify(request, topic);
+        String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
         }
@@ -197,7 +197,7 @@ public final class TopicPurge {
 
     private Future<List<PurgedPartition>> purgeLocal(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        PlanId.verify(request, topic);
+        PlanId.verify(request, "topic " + topic.name(), topic.id());
         Optional<Map<Integer, Long>> planned = plannedEnds(request);
         boolean dryRun = request.dryRun();
         List<Future<PurgedPartition>> emptied =

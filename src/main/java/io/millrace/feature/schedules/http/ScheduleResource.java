@@ -189,7 +189,7 @@ public final class ScheduleResource {
 
     private Future<ApiReply> cancel(
             TopicRegistration topic, List<PartitionRegistration> partitions, ApiRequest request, String place) {
-        String planId = PlanId.verify(request, topic);
+        String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         String handler = request.dryRun() ? LeaderRequests.CANCEL_DRY_RUN : LeaderRequests.CANCEL;
         return fromLeaders(topic, partitions, handler, request, replies -> {
             List<Canceled> records = replies.stream()

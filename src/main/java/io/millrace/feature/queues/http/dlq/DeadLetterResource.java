@@ -213,7 +213,7 @@ final class DeadLetterResource {
                         "topic " + topic.name() + " or " + to.topic(),
                         topic.id(),
                         topics.requireExisting(to.topic()).id())
-                : PlanId.verify(request, topic);
+                : PlanId.verify(request, "topic " + topic.name(), topic.id());
         return vertx.executeBlocking(selection::compiled).compose(filter -> {
             if (request.dryRun()) {
                 return plan(newScan(topic, selection, filter, caller), to, planId)
@@ -332,7 +332,7 @@ final class DeadLetterResource {
         boolean dryRun = request.dryRun();
         DeadLetterSelection selection = DeadLetterSelection.of(body);
         long[] count = {0};
-        String planId = PlanId.verify(request, topic);
+        String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         return vertx.executeBlocking(selection::compiled)
                 .map(filter -> newScan(topic, selection, filter, caller))
                 .compose(scan -> scan.run(found -> {
