@@ -48,7 +48,8 @@ public record TopicLimits(int maxMessageBytes, TimestampRetention retention) {
                 .map(bytes -> new TopicLimits(Integer.parseInt(bytes), retention(topic, configs)));
     }
 
-    private static TimestampRetention retention(String topic, Map<String, String> configs) {
+    /** Returns the limit that these configs of a topic set. */
+    public static TimestampRetention retention(String topic, Map<String, String> configs) {
         return TimestampRetention.of(
                 topic,
                 configs.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_DELETE),

@@ -11,7 +11,7 @@ final class CutOverOptions {
             paramLabel = "duration",
             defaultValue = "60s",
             description =
-                    "How long the cut-over waits for the verification to pass, such as 30s or 10m. Default: ${DEFAULT-VALUE}.")
+                    "How long the cut-over waits for the verification to pass while the lag does not shrink, such as 30s or 10m. Default: ${DEFAULT-VALUE}.")
     private Duration timeout = Duration.ofMinutes(1);
 
     @Option(

@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.http.LinkStatus;
 import io.millrace.feature.mirror.http.PromotedTopics;
 import java.time.Duration;
 import java.util.List;
@@ -71,9 +72,15 @@ final class CutOverRunner {
         return promoted;
     }
 
+    private long lagOf(String link) throws InterruptedException {
+        LinkStatus status = linkClient.describeWithRetry(link);
+        return status.lagKnown() ? status.lagRecords() : Long.MAX_VALUE;
+    }
+
     private PromotedTopics promote(String link, PromotedTopics.Request request, Duration timeout)
             throws InterruptedException {
         long giveUpMs = clock.monotonicMs() + timeout.toMillis();
+        long lowestLag = lagOf(link);
         String reported = "";
         while (true) {
             BrokerHttpClient.Response response = linkClient.promote(link, request);
@@ -85,9 +92,13 @@ final class CutOverRunner {
                 why.lines().forEach(console::printErr);
                 reported = why;
             }
-            if (clock.monotonicMs() > giveUpMs) {
+            long lag = lagOf(link);
+            if (lag < lowestLag && !timeout.isZero()) {
+                lowestLag = lag;
+                giveUpMs = clock.monotonicMs() + timeout.toMillis();
+            } else if (clock.monotonicMs() > giveUpMs) {
                 throw CommandFailure.failed("The cut-over timed out after " + CompactDurations.of(timeout.toSeconds())
-                        + ". Nothing was changed. Fix the cause and try again, or accept a difference with"
+                        + " without progress. Nothing was changed. Fix the cause and try again, or accept a difference with"
                         + " --skip-checks. To make the topics writable without the missing records, use 'millrace"
                         + " mirror failover'.");
             }

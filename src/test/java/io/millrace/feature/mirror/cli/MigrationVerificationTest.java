@@ -127,6 +127,23 @@ class MigrationVerificationTest {
     }
 
     @Test
+    void aCutOverWaitsWhileAThrottledLinkCatchesUp() throws Exception {
+        try (TwoClusters both = new TwoClusters(dir)) {
+            both.migrate("--throttle 1MB");
+            String value = '"' + "x".repeat(200_000) + '"';
+            for (int record = 0; record < 75; record++) {
+                assertThat(both.east
+                                .http()
+                                .post("/api/v1/topics/orders/records", value)
+                                .status())
+                        .isEqualTo(200);
+            }
+
+            run(both.west, "migrate --cut-over --wait 8s --quiet-period 0s").succeeds("now writable");
+        }
+    }
+
+    @Test
     void keepsTheOffsetOfAConsumerThatMovedEarlyAndSyncsTheGroupsThatMayBeDescribed() throws Exception {
         try (TwoClusters both = new TwoClusters(dir, WITH_AUTHORIZER)) {
             both.east.http().produceNumbers("orders", 0, 10);

@@ -74,6 +74,7 @@ public final class FailbackReplicator implements AutoCloseable {
 
     private final KafkaProducer<byte[], byte[]> writer;
     private final FailbackOffsetTranslator offsets = new FailbackOffsetTranslator();
+    private final FailbackRetention retention = new FailbackRetention(SystemClock.INSTANCE);
     private final ForeignWrites foreign;
     private final Map<TopicPartition, Long> deleted = new HashMap<>();
     private String clusterId = "";
@@ -127,6 +128,7 @@ public final class FailbackReplicator implements AutoCloseable {
         reader.assign(partitions);
         try (Admin adminHere = Admin.create(here)) {
             clusterId = adminHere.describeCluster().clusterId().get();
+            retention.load(adminHere, adminThere, partitions);
         }
         new DivergenceFinder(
                         reader,
@@ -145,6 +147,7 @@ public final class FailbackReplicator implements AutoCloseable {
         }
         long sizeBytes = 0;
         for (ConsumerRecord<byte[], byte[]> record : records) {
+            retention.check(record);
             sizeBytes += Math.max(0, record.serializedValueSize());
         }
         window.add(sizeBytes);

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -96,14 +96,20 @@ public record FailbackTopics(Admin here, Admin there, Predicate<String> selected
 
     /** Whether compaction may have removed records from a topic. False if its configs may not be read, so that no difference is excused. */
     static boolean isCompacted(Admin admin, String topic) throws ExecutionException, InterruptedException {
+        return configs(admin, topic).getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /** Returns the effective configs of a topic, or none if they may not be read. */
+    static Map<String, String> configs(Admin admin, String topic) throws ExecutionException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         try {
-            Config config = admin.describeConfigs(List.of(resource)).all().get().get(resource);
-            ConfigEntry policy = config == null ? null : config.get("cleanup.policy");
-            return policy != null && String.valueOf(policy.value()).contains("compact");
+            return admin.describeConfigs(List.of(resource)).all().get().values().stream()
+                    .flatMap(config -> config.entries().stream())
+                    .filter(entry -> entry.value() != null)
+                    .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof AuthorizationException) {
-                return false;
+                return Map.of();
             }
             throw failed;
         }

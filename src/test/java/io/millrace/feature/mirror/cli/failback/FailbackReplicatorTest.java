@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -30,6 +32,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -125,6 +128,45 @@ class FailbackReplicatorTest {
                             .body())
                     .contains("\"value\":30,")
                     .doesNotContain("\"value\":29,");
+        }
+    }
+
+    @Test
+    void stopsBeforeARecordThatOnlyTheSourceWouldDelete() throws Exception {
+        try (HttpNode old = HttpNode.start(dir.resolve("old"));
+                HttpNode here = HttpNode.start(dir.resolve("here"))) {
+            leadOver(old, here);
+            keepForever(here);
+            assertThat(here.http()
+                            .post("/api/v1/topics/orders/records?timestamp=1000", "10")
+                            .status())
+                    .isEqualTo(200);
+
+            try (FailbackReplicator back = wayBack(old, here)) {
+                assertThatThrownBy(() -> {
+                            while (back.lag() > 0) {
+                                back.step();
+                            }
+                        })
+                        .hasMessageContainingAll("offset 10 of orders-0", "retention.ms");
+            }
+
+            expect(old, 10);
+            keepForever(old);
+            try (FailbackReplicator back = wayBack(old, here)) {
+                writeAll(back);
+            }
+            expect(old, 11);
+        }
+    }
+
+    private static void keepForever(HttpNode node) throws Exception {
+        try (Admin admin = Clients.admin(node.bootstrap())) {
+            var forever = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "orders"), List.of(forever)))
+                    .all()
+                    .get();
         }
     }
 
