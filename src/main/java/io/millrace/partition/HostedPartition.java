@@ -4,6 +4,7 @@ import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.metrics.Traffic;
@@ -226,10 +227,10 @@ public final class HostedPartition {
     }
 
     /** Records a fetch of an offset that the log has. A follower passes it on to the leader, whose log start offset it follows. */
-    public void onRead(long reader, long offset) {
+    public void onRead(ReaderId reader, long offset) {
         if (!followerPosition.following()) {
             readers.onRead(reader, offset);
-        } else if (registry != null && reader != ReaderHold.MONITOR) {
+        } else if (registry != null && !reader.equals(ReaderId.MONITOR)) {
             registry.followerReads()
                     .onRead(new PartitionId(topicId(), topicPartition().partition()), reader, offset);
         }
@@ -238,7 +239,7 @@ public final class HostedPartition {
     /** After a restart or a leader change, a reader may be anywhere. */
     void keepForUnknownReaders() {
         if (log.logEnd().offset() > 0) {
-            readers.onRead(ReaderHold.ANONYMOUS, 0);
+            readers.onRead(ReaderId.ANONYMOUS, 0);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.millrace.partition;
 
 import io.millrace.common.PartitionId;
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicId;
 import io.millrace.partition.waiting.ChangeFeed;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class HostedPartitions {
     /** Receives the fetches that followers serve to consumers, on the fetch path. */
     @FunctionalInterface
     public interface FollowerReads {
-        void onRead(PartitionId partition, long reader, long offset);
+        void onRead(PartitionId partition, ReaderId reader, long offset);
     }
 
     /** Sets the only receiver of the fetches that followers serve. */

@@ -128,7 +128,7 @@ final class GroupWiring {
     }
 
     /** Creates the group monitor without starting it. */
-    GroupMonitor createMonitor(GroupService service, LagReader lags, RaisedAlerts raised) {
+    GroupMonitor createMonitor(GroupService service, LagReader lags, ReaderPositions positions, RaisedAlerts raised) {
         GroupConfig.Alerts alerts = config.alerts();
         AlertRules rules = new AlertRules(
                 alerts.lagRecords(),
@@ -137,7 +137,8 @@ final class GroupWiring {
                 alerts.rebalancesPerHour(),
                 alerts.clearMs(),
                 alerts.stalledMs());
-        return new GroupMonitor(vertx, clock, service, hosting.directory(), lags, rules, raised, heap.maxHeapBytes());
+        return new GroupMonitor(
+                vertx, clock, service, hosting.directory(), lags, positions, rules, raised, heap.maxHeapBytes());
     }
 
     /**

@@ -145,14 +145,15 @@ final class ServiceWiring {
                 commands, decisions, cluster, config, views, topicSpace::retentionWarning, brokenLinks);
         RoutedAppends internalAppends = internalAppends(peers);
         new AuditLogWiring(broker, auditLog).start(internalAppends, internalTopics);
-        ReaderPositions positions = new ReaderPositions(broker.nodeId(), hosted, cluster, peers);
+        ReaderPositions positions =
+                new ReaderPositions(broker.nodeId(), config.housekeeping().readerGraceMs(), hosted, cluster, peers);
         broker.steps().done("the reports of reader positions", positions.start(broker.vertx())::run);
         GroupService groups = coordinators.groups().service(cluster, positions);
         LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, leadership, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
         ShareProgress shares = extensions.find(ShareProgress.class).orElse(ShareProgress.UNAVAILABLE);
         GroupMonitor groupMonitor =
-                groupMonitor(groups, new LagReader(logViews, peers, data.lookups(), shares), groupAlerts);
+                groupMonitor(groups, new LagReader(logViews, peers, data.lookups(), shares), positions, groupAlerts);
         Runnable stopTokenCleaner = new ExpiredTokenCleaner(commands, cluster, broker.nodeId(), broker.clock())
                 .start(broker.vertx(), config.delegationTokens().expiryCheckIntervalMs());
         broker.steps().done("delegation token expiration", stopTokenCleaner::run);
@@ -296,8 +297,9 @@ final class ServiceWiring {
         return RoutedAppends.forInternalTopics(own, cluster, peers, broker.nodeId());
     }
 
-    private GroupMonitor groupMonitor(GroupService groups, LagReader lags, RaisedAlerts raised) {
-        GroupMonitor monitor = coordinators.groups().createMonitor(groups, lags, raised);
+    private GroupMonitor groupMonitor(
+            GroupService groups, LagReader lags, ReaderPositions positions, RaisedAlerts raised) {
+        GroupMonitor monitor = coordinators.groups().createMonitor(groups, lags, positions, raised);
         broker.steps().done("the group monitor", monitor::stop);
         monitor.start(config.groups().alerts().checkIntervalMs());
         return monitor;

@@ -13,19 +13,26 @@ import io.millrace.testkit.Retention;
 import io.millrace.testkit.WireClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +127,86 @@ class RetentionAndReadersTest {
     }
 
     @Test
+    @RequiresFeature({"queues", "views"})
+    void stopsAtFetchesOfEachKindOfTopicUntilTheDiskIsLow() throws Exception {
+        List<String> topics = List.of("sized", "compacted", "viewed", "shared");
+        try (HttpNode node = HttpNode.start(home, SETTINGS);
+                Admin admin = Clients.admin(node.bootstrap());
+                WireClient wire = new WireClient(portOf(node))) {
+            HttpProbe http = node.http();
+            topics.forEach(topic -> http.createTopic(topic, 1));
+            NewTopic view = new NewTopic("view", 1, (short) 1)
+                    .configs(Map.of("view.of", "viewed", "view.filter", "offset >= 0"));
+            admin.createTopics(List.of(view)).all().get();
+            topics.forEach(topic -> http.produceNumbers(topic, 0, RECORDS));
+            assertThat(fetch(wire, "sized", 2)).isEqualTo(Errors.NONE);
+            assertThat(fetch(wire, "compacted", 3)).isEqualTo(Errors.NONE);
+            assertThat(fetch(wire, "view", 4)).isEqualTo(Errors.NONE);
+            set(admin, new ConfigResource(ConfigResource.Type.GROUP, "workers"), "share.auto.offset.reset", "earliest");
+            try (var worker = new KafkaShareConsumer<>(
+                    Map.of("bootstrap.servers", node.bootstrap(), "group.id", "workers"),
+                    new ByteArrayDeserializer(),
+                    new ByteArrayDeserializer())) {
+                worker.subscribe(List.of("shared"));
+                Await.until(
+                        "the worker has records",
+                        () -> !worker.poll(Duration.ofMillis(50)).isEmpty());
+            }
+
+            set(admin, new ConfigResource(ConfigResource.Type.TOPIC, "sized"), "retention.bytes", "0");
+            set(admin, new ConfigResource(ConfigResource.Type.TOPIC, "compacted"), "cleanup.policy", "compact,delete");
+            List.of("compacted", "viewed", "shared").forEach(topic -> expire(http, topic));
+
+            Retention.awaitFullRun(admin, http);
+            Map.of("sized", 2L, "compacted", 3L, "viewed", 4L)
+                    .forEach((topic, start) -> awaitStarts(http, topic, start));
+            assertThat(earliest(admin, "shared")).isZero();
+
+            set(
+                    admin,
+                    new ConfigResource(ConfigResource.Type.BROKER, ""),
+                    "disk.min.free.bytes",
+                    Long.toString(1L << 50));
+            topics.forEach(topic -> awaitStarts(http, topic, RECORDS));
+        }
+    }
+
+    @Test
+    void waitsForAMemberThatNeitherFetchesNorCommitsButNotForEver() throws Exception {
+        long graceMs = 1_500;
+        String[] settings = {
+            "log.retention.check.interval.ms", "50",
+            "log.retention.reader.grace.ms", Long.toString(graceMs),
+            "group.alert.check.interval.ms", "100",
+            "group.initial.rebalance.delay.ms", "0",
+            "offsets.topic.num.partitions", "1"
+        };
+        try (HttpNode node = HttpNode.start(home, settings);
+                var member = new KafkaConsumer<>(
+                        Map.of("bootstrap.servers", node.bootstrap(), "group.id", "slow", "enable.auto.commit", false),
+                        new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())) {
+            HttpProbe http = node.http();
+            http.createTopic("orders", 1);
+            http.produceNumbers("orders", 0, RECORDS);
+            member.subscribe(List.of("orders"));
+            Await.until("the member has joined", () -> {
+                member.poll(Duration.ofMillis(50));
+                return !member.assignment().isEmpty();
+            });
+            member.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(3)));
+
+            long expiredNanos = System.nanoTime();
+            expire(http, "orders");
+
+            awaitStarts(http, "orders", 3);
+            awaitStarts(http, "orders", RECORDS);
+            assertThat(Duration.ofNanos(System.nanoTime() - expiredNanos))
+                    .isGreaterThan(Duration.ofMillis(3 * graceMs));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void theLeaderLearnsOfReadersFromCoordinatorsAndFollowersAndItsSuccessorKeepsThem() throws Exception {
         try (ThreeHttpNodes nodes = new ThreeHttpNodes(home, SETTINGS);
@@ -163,6 +250,11 @@ class RetentionAndReadersTest {
 
     private static int portOf(HttpNode node) {
         return Integer.parseInt(node.bootstrap().replaceFirst(".*:", ""));
+    }
+
+    private static void set(Admin admin, ConfigResource resource, String key, String value) throws Exception {
+        var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
     }
 
     private static void reset(Admin admin, String group, String topic, long offset) throws Exception {

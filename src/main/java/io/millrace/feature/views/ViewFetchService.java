@@ -1,12 +1,12 @@
 package io.millrace.feature.views;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ViewImage;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -112,7 +112,7 @@ final class ViewFetchService implements ViewReader {
                     List.of(read),
                     Optional.empty(),
                     FetchPurpose.VIEW,
-                    ReaderHold.MONITOR);
+                    ReaderId.MONITOR);
             context.runOnContext(_ -> fetch(command).onComplete(ended -> lookaheads.remove(read)));
         }
     }

@@ -3,7 +3,7 @@ package io.millrace.http.cluster;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.Outcome;
-import io.millrace.partition.retention.ReaderHold;
+import io.millrace.common.ReaderId;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -25,7 +25,7 @@ final class ReadRpc {
     private static final WireFormat FORMAT = ISOLATION
             .omit(FetchCommand.class, "clientRack", Optional.empty())
             .omit(FetchCommand.class, "purpose", FetchPurpose.CLIENT)
-            .omit(FetchCommand.class, "reader", ReaderHold.ANONYMOUS)
+            .omit(FetchCommand.class, "reader", ReaderId.ANONYMOUS)
             .omit(PartitionRead.class, "currentLeaderEpoch", -1)
             .omit(PartitionRead.class, "lastFetchedEpoch", -1);
 

@@ -28,7 +28,7 @@ public interface RequestContext {
     /** Address of the machine the client connects from, without a port. */
     String clientHost();
 
-    /** Address the client connects from, for logs. */
+    /** Host and port that the client connects from. */
     String clientAddress();
 
     /** Host name or address on which the client reached this broker; advertised when nothing else is configured. */

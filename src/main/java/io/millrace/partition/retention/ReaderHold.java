@@ -1,8 +1,11 @@
 package io.millrace.partition.retention;
 
 import io.millrace.common.Clock;
+import io.millrace.common.ReaderId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps retention from overtaking the readers of one partition. The log start offset does not pass an offset that was fetched,
@@ -13,97 +16,89 @@ import java.util.List;
  *
  * <p>Nothing is stored or replicated. Instead, a follower and a new leader assume a reader at the log start offset.
  *
- * <p>Thread-safe because it is synchronized. A fetch allocates nothing once its reader is known.
+ * <p>Thread-safe because each reader publishes its own position, and retention publishes the result of its latest round. The fetch
+ * of a known reader takes no lock and allocates nothing.
  */
 public final class ReaderHold {
-    /** A reader that cannot be told from others. Each of its offsets is kept, whereas other readers keep only their latest. */
-    public static final long ANONYMOUS = 0;
-
-    /** A measurement of lag, which keeps nothing. */
-    public static final long MONITOR = -1;
-
     static final int MAX_GRACE_PERIODS = 4;
-
-    private static final long LOOKUP = -2;
 
     /** Further readers are anonymous. */
     private static final int MAX_POSITIONS = 64;
 
-    /** Anonymous offsets, and rounds of retention, are merged within this fraction of the grace period. */
-    private static final int SLOTS = 16;
+    /** Rounds of retention are merged within this fraction of the grace period. */
+    private static final int WAITS_PER_GRACE_PERIOD = 16;
 
     private final long graceMs;
     private final Clock clock;
-    private final List<Position> positions = new ArrayList<>(0);
-    private final List<Wait> waits = new ArrayList<>(0);
-    private long releasedEnd;
-    private long earliest;
+    private final Map<ReaderId, Position> positions = new ConcurrentHashMap<>(1);
+    private final RecentOffsets anonymous;
+    private final RecentOffsets lookups;
+    private volatile Round latest = new Round(0, List.of());
 
     private static final class Position {
-        private final long reader;
-        private final long firstSeenMs;
-        private long offset;
-        private long seenMs;
+        private volatile long offset;
+        private volatile long seenMs;
 
-        Position(long reader, long offset, long nowMs) {
-            this.reader = reader;
-            this.firstSeenMs = nowMs;
+        Position(long offset, long seenMs) {
             this.offset = offset;
-            this.seenMs = nowMs;
+            this.seenMs = seenMs;
         }
     }
 
     /** Since when only readers have kept the records before an offset. */
     private record Wait(long endOffset, long sinceMs) {}
 
+    private record Round(long releasedEnd, List<Wait> waits) {}
+
     public ReaderHold(long graceMs, Clock clock) {
         this.graceMs = graceMs;
         this.clock = clock;
+        this.anonymous = new RecentOffsets(graceMs);
+        this.lookups = new RecentOffsets(graceMs);
     }
 
-    /** Returns the ID of the reader with a name, such as a group or a client's address. It is the same on all brokers. */
-    public static long readerId(String name) {
-        long hash = 0;
-        for (int index = 0; index < name.length(); index++) {
-            hash = (hash + name.charAt(index)) * 0x9E3779B97F4A7C15L;
-        }
-        return hash >>> 1 | 1;
-    }
-
-    /** Records that a reader has fetched or committed an offset that the log has. */
-    public synchronized void onRead(long reader, long offset) {
-        if (reader == MONITOR) {
+    /**
+     * Records that a reader has fetched or committed an offset that the log has. A reader keeps only its latest offset, except for
+     * one that it went back to, because that may belong to a second consumer on the same connection.
+     */
+    public void onRead(ReaderId reader, long offset) {
+        if (reader.equals(ReaderId.MONITOR)) {
             return;
         }
         long nowMs = clock.monotonicMs();
-        boolean isNamed = reader > ANONYMOUS;
-        for (int index = positions.size() - 1; index >= 0; index--) {
-            Position known = positions.get(index);
-            if (known.reader == reader && (isNamed || nowMs - known.firstSeenMs <= graceMs / SLOTS)) {
-                known.offset = isNamed ? offset : Math.min(known.offset, offset);
-                known.seenMs = nowMs;
-                return;
+        Position known = positions.get(reader);
+        if (known != null) {
+            if (offset < known.offset) {
+                anonymous.add(offset, nowMs);
             }
-        }
-        if (isNamed && positions.size() >= MAX_POSITIONS) {
-            onRead(ANONYMOUS, offset);
+            known.offset = offset;
+            known.seenMs = nowMs;
+        } else if (reader.equals(ReaderId.ANONYMOUS) || positions.size() >= MAX_POSITIONS) {
+            anonymous.add(offset, nowMs);
         } else {
-            forgetAbsentReaders(nowMs);
-            positions.add(new Position(reader, offset, nowMs));
+            positions.put(reader, new Position(offset, nowMs));
         }
     }
 
     /** Keeps an offset at which a reader may be about to start. Unlike a read, this does not hold back {@link #lookUpEarliest}. */
     public void onLookup(long offset) {
-        onRead(LOOKUP, offset);
+        lookups.add(offset, clock.monotonicMs());
     }
 
     /** Returns the offset at which a new reader should start, and keeps it. */
-    public synchronized long lookUpEarliest(long logStartOffset) {
-        long overdueSoon = waitedFor(MAX_GRACE_PERIODS - 1, clock.monotonicMs());
-        long offset = Math.max(logStartOffset, Math.max(earliest, overdueSoon));
+    public long lookUpEarliest(long logStartOffset) {
+        long offset = earliest(logStartOffset);
         onLookup(offset);
-        return offset;
+        // A concurrent round may have missed the lookup.
+        return Math.max(offset, earliest(logStartOffset));
+    }
+
+    /** Clients such as sarama reset a committed offset that is before this one, so it passes a reader only near the limit. */
+    private long earliest(long logStartOffset) {
+        long nowMs = clock.monotonicMs();
+        Round round = latest;
+        long unread = Math.min(round.releasedEnd(), lowestRead(nowMs));
+        return Math.max(logStartOffset, Math.max(unread, waitedFor(round, MAX_GRACE_PERIODS - 1, nowMs)));
     }
 
     /**
@@ -113,36 +108,44 @@ public final class ReaderHold {
      * @param releasedEnd the end of those of them that no other hold keeps
      * @param isLeader false if the readers are unknown, because they use another replica
      */
-    public synchronized long release(long logStartOffset, long expiredEnd, long releasedEnd, boolean isLeader) {
+    public long release(long logStartOffset, long expiredEnd, long releasedEnd, boolean isLeader) {
+        if (graceMs == 0) {
+            return Math.max(logStartOffset, releasedEnd);
+        }
         long nowMs = clock.monotonicMs();
-        this.releasedEnd = releasedEnd;
-        forgetAbsentReaders(nowMs);
+        List<Wait> waits = new ArrayList<>(latest.waits());
         // The second case follows a raised limit.
         waits.removeIf(wait -> wait.endOffset() <= logStartOffset || wait.endOffset() > expiredEnd);
         if (releasedEnd > (waits.isEmpty() ? logStartOffset : waits.getLast().endOffset())) {
-            boolean merges = !waits.isEmpty() && nowMs - waits.getLast().sinceMs() < graceMs / SLOTS;
+            boolean merges = !waits.isEmpty() && nowMs - waits.getLast().sinceMs() < graceMs / WAITS_PER_GRACE_PERIOD;
             waits.add(new Wait(releasedEnd, merges ? waits.removeLast().sinceMs() : nowMs));
         }
-        long unread = isLeader ? releasedEnd : logStartOffset;
-        long unused = unread;
-        for (Position position : positions) {
-            unread = position.reader == LOOKUP ? unread : Math.min(unread, position.offset);
-            unused = Math.min(unused, position.offset);
+        Round round = new Round(releasedEnd, List.copyOf(waits));
+        latest = round;
+        positions.values().removeIf(position -> isAbsent(position, nowMs));
+        long used = isLeader ? Math.min(lowestRead(nowMs), lookups.lowest(nowMs)) : logStartOffset;
+        long overdue = waitedFor(round, MAX_GRACE_PERIODS, nowMs);
+        return Math.max(logStartOffset, Math.max(Math.min(releasedEnd, used), overdue));
+    }
+
+    private long lowestRead(long nowMs) {
+        long lowest = anonymous.lowest(nowMs);
+        for (Position position : positions.values()) {
+            lowest = isAbsent(position, nowMs) ? lowest : Math.min(lowest, position.offset);
         }
-        earliest = Math.min(expiredEnd, Math.max(earliest, unread));
-        return Math.max(logStartOffset, Math.max(unused, waitedFor(MAX_GRACE_PERIODS, nowMs)));
+        return lowest;
+    }
+
+    private boolean isAbsent(Position position, long nowMs) {
+        return nowMs - position.seenMs >= graceMs;
     }
 
     /** Returns the end of the records that readers have kept for a number of grace periods. */
-    private long waitedFor(int periods, long nowMs) {
+    private long waitedFor(Round round, int periods, long nowMs) {
         long end = 0;
-        for (Wait wait : waits) {
+        for (Wait wait : round.waits()) {
             end = (nowMs - wait.sinceMs()) / periods >= graceMs ? wait.endOffset() : end;
         }
-        return Math.min(end, releasedEnd);
-    }
-
-    private void forgetAbsentReaders(long nowMs) {
-        positions.removeIf(position -> nowMs - position.seenMs >= graceMs);
+        return Math.min(end, round.releasedEnd());
     }
 }

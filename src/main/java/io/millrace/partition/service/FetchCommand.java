@@ -1,7 +1,7 @@
 package io.millrace.partition.service;
 
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicId;
-import io.millrace.partition.retention.ReaderHold;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param maxBytes the limit across all partitions; the first non-empty partition still returns one whole batch
  * @param clientRack the rack of a client that can fetch from followers (KIP-392), "" if unspecified; empty for a client
  *     that fetches only from leaders
- * @param reader who fetches, for the {@link ReaderHold}
+ * @param reader the reader for which retention waits
  */
 public record FetchCommand(
         FetchIsolation isolation,
@@ -22,7 +22,7 @@ public record FetchCommand(
         List<PartitionRead> reads,
         Optional<String> clientRack,
         FetchPurpose purpose,
-        long reader) {
+        ReaderId reader) {
 
     /** Creates a fetch for an anonymous reader. */
     public FetchCommand(
@@ -33,7 +33,7 @@ public record FetchCommand(
             List<PartitionRead> reads,
             Optional<String> clientRack,
             FetchPurpose purpose) {
-        this(isolation, minBytes, maxBytes, maxWaitMs, reads, clientRack, purpose, ReaderHold.ANONYMOUS);
+        this(isolation, minBytes, maxBytes, maxWaitMs, reads, clientRack, purpose, ReaderId.ANONYMOUS);
     }
 
     /** Creates a fetch for a client. */

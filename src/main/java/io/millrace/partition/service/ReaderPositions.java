@@ -5,6 +5,7 @@ import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.concurrent.TimedWait;
 import io.millrace.metadata.ClusterImage;
@@ -40,6 +41,7 @@ public final class ReaderPositions {
     private static final int MAX_UNSENT = 10_000;
 
     private final int nodeId;
+    private final long graceMs;
     private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final PeerCalls peers;
@@ -47,12 +49,14 @@ public final class ReaderPositions {
     private final Set<Integer> busyLeaders = ConcurrentHashMap.newKeySet();
     private volatile boolean isUrgent;
 
-    record Reader(PartitionId partition, long id) {}
+    record Reader(PartitionId partition, ReaderId id) {}
 
     record Position(Reader reader, long offset) {}
 
-    public ReaderPositions(int nodeId, HostedPartitions partitions, ClusterView cluster, PeerCalls peers) {
+    public ReaderPositions(
+            int nodeId, long graceMs, HostedPartitions partitions, ClusterView cluster, PeerCalls peers) {
         this.nodeId = nodeId;
+        this.graceMs = graceMs;
         this.partitions = partitions;
         this.cluster = cluster;
         this.peers = peers;
@@ -70,11 +74,18 @@ public final class ReaderPositions {
     }
 
     /** Records the offset at which a group continues in a partition of a topic or a view. */
-    public void addCommitted(String groupId, TopicPartition partition, long offset) {
+    public void addCommitted(ReaderId group, TopicPartition partition, long offset) {
         ClusterImage image = cluster.image();
         image.topic(partition.topic())
                 .map(topic -> new PartitionId(image.logIdOf(topic), partition.partition()))
-                .ifPresent(id -> add(id, ReaderHold.readerId(groupId), offset));
+                .ifPresent(id -> add(id, group, offset));
+    }
+
+    /** Keeps the committed offset of a partition that a member owns, which may take long to process what it has fetched. */
+    public void renew(ReaderId group, TopicPartition partition, long offset, long sinceCommitMs) {
+        if (graceMs > 0 && sinceCommitMs >= graceMs / 4) {
+            addCommitted(group, partition, offset);
+        }
     }
 
     /** Sends without waiting for the next interval, because no fetch has preceded an offset that was reset. */
@@ -83,14 +94,13 @@ public final class ReaderPositions {
         send();
     }
 
-    private void add(PartitionId partition, long readerId, long offset) {
-        Reader reader = new Reader(partition, readerId);
+    private void add(PartitionId partition, ReaderId id, long offset) {
+        Reader reader = new Reader(partition, id);
         if (leaderOf(reader).fold(leader -> leader == nodeId, _ -> false)) {
             apply(new Position(reader, offset));
-        } else if (readerId != ReaderHold.ANONYMOUS && (unsent.size() < MAX_UNSENT || unsent.containsKey(reader))) {
-            unsent.put(reader, offset);
         } else {
-            unsent.merge(new Reader(partition, ReaderHold.ANONYMOUS), offset, Math::min);
+            boolean fits = unsent.size() < MAX_UNSENT || unsent.containsKey(reader);
+            unsent.merge(fits ? reader : new Reader(partition, ReaderId.ANONYMOUS), offset, Math::min);
         }
     }
 

@@ -2,6 +2,7 @@ package io.millrace.partition.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.ReaderId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.ManualClock;
 import java.util.Random;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ReaderHoldTest {
     private static final long GRACE_MS = 900_000;
     private static final long ROUND_MS = 300_000;
-    private static final long READER = ReaderHold.readerId("billing");
+    private static final ReaderId READER = ReaderId.of("billing");
 
     private final ManualClock clock = new ManualClock(0);
     private final ReaderHold hold = new ReaderHold(GRACE_MS, clock);
@@ -37,7 +38,7 @@ class ReaderHoldTest {
 
         assertThat(round(10)).isEqualTo(5);
         assertThat(hold.lookUpEarliest(logStart)).isEqualTo(5);
-        clock.advanceMs(GRACE_MS);
+        clock.advanceMs(GRACE_MS + ROUND_MS);
         assertThat(round(10)).isEqualTo(10);
     }
 
@@ -45,7 +46,7 @@ class ReaderHoldTest {
     void keepsNothingBehindAReaderOrForALagCheck() {
         hold.onRead(READER, 5);
         hold.onRead(READER, 10);
-        hold.onRead(ReaderHold.MONITOR, 0);
+        hold.onRead(ReaderId.MONITOR, 0);
 
         assertThat(round(10)).isEqualTo(10);
     }
@@ -53,9 +54,9 @@ class ReaderHoldTest {
     @Test
     void keepsTheLowestOffsetOfAnyNumberOfReaders() {
         for (int offset = 1_000; offset >= 3; offset--) {
-            hold.onRead(ReaderHold.readerId("reader-" + offset), offset);
+            hold.onRead(ReaderId.of("reader-" + offset), offset);
         }
-        hold.onRead(ReaderHold.ANONYMOUS, 900);
+        hold.onRead(ReaderId.ANONYMOUS, 900);
 
         assertThat(round(2_000)).isEqualTo(3);
     }
@@ -64,13 +65,34 @@ class ReaderHoldTest {
     void aMonitorDelaysDeletionByOneGracePeriod() {
         assertThat(hold.lookUpEarliest(logStart)).isZero();
 
-        for (long ms = 0; ms < GRACE_MS; ms += ROUND_MS) {
+        for (long ms = 0; ms <= GRACE_MS; ms += ROUND_MS) {
             assertThat(round(10)).isZero();
             assertThat(hold.lookUpEarliest(logStart)).isEqualTo(10);
             clock.advanceMs(ROUND_MS);
         }
 
         assertThat(round(10)).isEqualTo(10);
+    }
+
+    @Test
+    void keepsTheSlowerOfTwoConsumersOnOneConnection() {
+        hold.onRead(READER, 100);
+        hold.onRead(READER, 5);
+        hold.onRead(READER, 100);
+
+        assertThat(round(10)).isEqualTo(5);
+    }
+
+    @Test
+    void theEarliestOffsetReturnsToAReaderOrAHoldThatFollowsALookup() {
+        assertThat(hold.lookUpEarliest(0)).isZero();
+        round(10);
+        assertThat(hold.lookUpEarliest(0)).isEqualTo(10);
+
+        hold.release(0, 10, 4, true);
+        assertThat(hold.lookUpEarliest(0)).isEqualTo(4);
+        hold.onRead(READER, 0);
+        assertThat(hold.lookUpEarliest(0)).isZero();
     }
 
     @Test
@@ -123,7 +145,7 @@ class ReaderHoldTest {
             clock.advanceMs(passedMs);
             nowMs += passedMs;
             if (step / 500 % 2 == 0) {
-                hold.onRead(random.nextBoolean() ? READER : ReaderHold.ANONYMOUS, logStart);
+                hold.onRead(random.nextBoolean() ? READER : ReaderId.ANONYMOUS, logStart);
             }
             if (random.nextBoolean()) {
                 lookups.put(nowMs, hold.lookUpEarliest(logStart));

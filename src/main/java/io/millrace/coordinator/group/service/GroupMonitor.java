@@ -2,6 +2,7 @@ package io.millrace.coordinator.group.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.common.ReaderId;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
@@ -13,7 +14,9 @@ import io.millrace.coordinator.group.monitor.GroupLag;
 import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.coordinator.group.monitor.LagSeries;
 import io.millrace.coordinator.group.monitor.MonitoredGroups;
+import io.millrace.coordinator.group.monitor.PartitionLag;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
+import io.millrace.partition.service.ReaderPositions;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -50,6 +53,7 @@ public final class GroupMonitor implements GroupDiagnostics {
     private final GroupService groups;
     private final CoordinatorDirectory<GroupEvent> shards;
     private final LagReader reader;
+    private final ReaderPositions positions;
     private final GroupEvents events;
     private final RaisedAlerts raised;
     private final long maxTrackedWeight;
@@ -73,6 +77,7 @@ public final class GroupMonitor implements GroupDiagnostics {
             GroupService groups,
             CoordinatorDirectory<GroupEvent> shards,
             LagReader reader,
+            ReaderPositions positions,
             AlertRules rules,
             RaisedAlerts raised,
             long maxHeapBytes) {
@@ -82,6 +87,7 @@ public final class GroupMonitor implements GroupDiagnostics {
         this.groups = groups;
         this.shards = shards;
         this.reader = reader;
+        this.positions = positions;
         this.events = new GroupEvents(vertx.eventBus());
         this.maxTrackedWeight = maxHeapBytes / HEAP_BYTES_PER_TRACKED_PARTITION;
         this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::publishRebalance);
@@ -138,7 +144,20 @@ public final class GroupMonitor implements GroupDiagnostics {
     }
 
     private Future<List<GroupLag>> lags(List<GroupView> views) {
-        return reader.read(views, monitored.summaries(), clock::nowMs);
+        return reader.read(views, monitored.summaries(), clock::nowMs)
+                .onSuccess(lags -> lags.forEach(this::renewOffsets));
+    }
+
+    /** Makes retention wait for the members that are behind, even if they neither fetch nor commit for a while. */
+    private void renewOffsets(GroupLag group) {
+        ReaderId id = ReaderId.of(group.groupId());
+        for (PartitionLag each : group.partitions()) {
+            if (each.ownerId().isPresent() && each.lag().orElse(0L) > 0) {
+                each.sinceCommitMs()
+                        .ifPresent(ageMs -> positions.renew(
+                                id, each.partition(), each.committed().orElseThrow(), ageMs));
+            }
+        }
     }
 
     private void publish() {

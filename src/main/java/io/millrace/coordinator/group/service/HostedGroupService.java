@@ -4,6 +4,7 @@ import io.millrace.common.InternalGroups;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.ReaderId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
@@ -67,24 +68,26 @@ public final class HostedGroupService implements GroupService {
     private <R> Outcome<R> reportOffsets(GroupCommand<R> command, Outcome<R> outcome) {
         Object reply = outcome instanceof Outcome.Done<R> done ? done.value() : outcome;
         if (command instanceof OffsetCommit commit && reply instanceof OffsetCommit.Reply stored) {
+            // A transaction may abort, so its offsets must not replace the earlier ones.
+            ReaderId group = commit.transaction().isPresent() ? ReaderId.ANONYMOUS : ReaderId.of(commit.groupId());
             for (int index = 0; index < commit.offsets().size(); index++) {
                 OffsetCommit.PartitionOffset offset = commit.offsets().get(index);
                 if (stored.partitions().get(index).error().isEmpty()) {
-                    positions.addCommitted(commit.groupId(), offset.partition(), offset.offset());
+                    positions.addCommitted(group, offset.partition(), offset.offset());
                 }
             }
             if (commit.generationId() < 0 && commit.transaction().isEmpty()) {
                 positions.sendNow();
             }
         } else if (command instanceof SkipRecords skip && reply instanceof SkipRecords.Reply stored) {
-            positions.addCommitted(skip.groupId(), skip.partition(), stored.offset());
+            positions.addCommitted(ReaderId.of(skip.groupId()), skip.partition(), stored.offset());
         }
         return outcome;
     }
 
     @Override
     public void onShareOffsetReset(String groupId, TopicPartition partition, long offset) {
-        positions.addCommitted(groupId, partition, offset);
+        positions.addCommitted(ReaderId.of(groupId), partition, offset);
         positions.sendNow();
     }
 

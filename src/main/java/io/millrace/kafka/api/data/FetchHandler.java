@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.data;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.ReaderId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.monitoring.clients.TopicActivity;
-import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -123,7 +123,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 reads,
                 context.apiVersion() >= RACK_SINCE ? Optional.of(request.rackId()) : Optional.empty(),
                 purpose(context),
-                isLagCheck(context) ? ReaderHold.MONITOR : ReaderHold.readerId(context.clientAddress()));
+                isLagCheck(context) ? ReaderId.MONITOR : ReaderId.of(context.clientAddress()));
         Future<List<Outcome<FetchedPartition>>> outcomes = reads.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : service.fetch(context.access(), session.usesTopicIds(), targets, command);

@@ -22,7 +22,7 @@ public record Peer(String clientHost, int clientPort, String localHost, int loca
         return clientHost.startsWith("127.") || clientHost.equals("0:0:0:0:0:0:0:1") || clientHost.equals("::1");
     }
 
-    /** Returns the client's host and port, for logging. */
+    /** Returns the client's host and port. */
     public String clientAddress() {
         return clientHost + ":" + clientPort;
     }

@@ -4,6 +4,7 @@ import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.ReaderId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.tiering.FaultyStore;
 import io.millrace.feature.tiering.MemoryStore;
@@ -18,7 +19,6 @@ import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.LeadershipCheck;
-import io.millrace.partition.retention.ReaderHold;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -198,7 +198,7 @@ class TieringClusterTest {
     void keepsRemoteSegmentsButNoLocalOnesForAReader() throws IOException {
         start("60000");
         write(1);
-        leader().onRead(ReaderHold.readerId("replay"), 30);
+        leader().onRead(ReaderId.of("replay"), 30);
 
         write(149);
 
