@@ -79,7 +79,7 @@ final class NodeRetireCommand implements Callable<Integer> {
     private static Optional<String> describe(int count, List<String> names, String effect) {
         return count == 0
                 ? Optional.empty()
-                : Optional.of("  " + DisplayFormat.count(count, "partition") + " " + effect + ": "
-                        + DisplayFormat.names(names));
+                : Optional.of("  " + DisplayFormat.count(count, "partition") + " " + effect
+                        + (names.isEmpty() ? "." : ": " + DisplayFormat.names(names)));
     }
 }

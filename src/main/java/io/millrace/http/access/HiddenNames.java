@@ -5,7 +5,7 @@ import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DlqSources;
-import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.HiddenTopics;
 import io.millrace.security.access.AclAccess;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * The alerts and counters of a group's failed jobs are also about the topics of those jobs. Confined to one request.
  */
 final class HiddenNames {
-    static final String WITHHELD = "The details name a topic or group that you may not describe.";
-
     /** The JSON fields and metric labels that say what an entry is about. */
     private static final Map<String, ResourceKind> SUBJECTS = Map.of(
             "topic", ResourceKind.TOPIC,
@@ -55,23 +52,18 @@ final class HiddenNames {
     /** The HTTP workers of a topic are one member of their group, whose ID ends with the topic's name. */
     private static final String QUEUE_MEMBER = ShareGroupHeartbeat.SESSIONLESS_PREFIX;
 
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
-    private static final Pattern PARTITION = Pattern.compile("-\\d+(\\..*)?$");
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
     private final ClusterImage image;
     private final AclAccess access;
-    private final Set<String> deletedTopics;
+    private final HiddenTopics topics;
     private final Set<String> hiddenHolders;
 
     HiddenNames(ClusterImage image, AclAccess access) {
         this.image = image;
         this.access = access;
-        this.deletedTopics = image.deletions().restorable().values().stream()
-                .map(SoftDeletedTopic::topic)
-                .map(topic -> topic.name())
-                .collect(Collectors.toSet());
+        this.topics = new HiddenTopics(image, access);
         // Any text can be a group ID, so messages are searched only for those that alerts about retention holds name.
         this.hiddenHolders = image.topicsByName().values().stream()
                 .filter(topic -> topic.overrides().containsKey(HoldSettings.GROUPS_KEY))
@@ -101,7 +93,7 @@ final class HiddenNames {
                 && isHidden(ResourceKind.TOPIC, id.substring(QUEUE_MEMBER.length()))) {
             return QUEUE_MEMBER + MASK;
         }
-        return value instanceof String text && text.contains(" ") && namesHidden(text) ? WITHHELD : value;
+        return value instanceof String text && text.contains(" ") && namesHidden(text) ? HiddenTopics.WITHHELD : value;
     }
 
     /** A caller who may edit a link gets its whole selection, because saving a masked one would change it. */
@@ -133,7 +125,7 @@ final class HiddenNames {
 
     /** A queue has its topic's name. The other topics of a group are known as the sources of its DLQ. */
     private boolean hasHiddenJobs(String group) {
-        return isHiddenTopic(group) || !access.describesSourcesOf(DlqSources.dlqOf(image, group));
+        return topics.contains(group) || !access.describesSourcesOf(DlqSources.dlqOf(image, group));
     }
 
     /** Returns metrics in Prometheus's text format without the hidden series. */
@@ -167,8 +159,7 @@ final class HiddenNames {
     }
 
     private boolean namesHidden(String message) {
-        return hiddenHolders.stream().anyMatch(group -> namesGroup(message, group))
-                || WORD.matcher(message).results().map(MatchResult::group).anyMatch(this::isHiddenTopicOrPartition);
+        return hiddenHolders.stream().anyMatch(group -> namesGroup(message, group)) || topics.areNamedIn(message);
     }
 
     private static boolean namesGroup(String message, String group) {
@@ -176,16 +167,5 @@ final class HiddenNames {
                 && Pattern.compile("(?<![\\w-])" + Pattern.quote(group) + "(?![\\w-])")
                         .matcher(message)
                         .find();
-    }
-
-    /** The word may end a sentence, or be the name of a partition's directory. */
-    private boolean isHiddenTopicOrPartition(String word) {
-        return isHiddenTopic(word)
-                || (word.endsWith(".") && isHiddenTopic(word.substring(0, word.length() - 1)))
-                || isHiddenTopic(PARTITION.matcher(word).replaceFirst(""));
-    }
-
-    private boolean isHiddenTopic(String name) {
-        return (image.topic(name).isPresent() || deletedTopics.contains(name)) && isHidden(ResourceKind.TOPIC, name);
     }
 }

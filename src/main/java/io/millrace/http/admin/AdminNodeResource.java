@@ -18,6 +18,7 @@ import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.HiddenTopics;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.ConfigOperation;
@@ -191,7 +192,7 @@ public final class AdminNodeResource {
 
     /**
      * Asks the controller to drain a broker. Its partitions are reassigned a few at a time, and it receives no new
-     * ones.
+     * ones. The plan counts all partitions, and lists those that the caller may describe.
      */
     private Future<DrainPlan> drain(ApiRequest request) {
         boolean dryRun = request.dryRun();
@@ -203,10 +204,12 @@ public final class AdminNodeResource {
         }
         DrainPreview preview = DrainPreview.of(cluster.image(), broker);
         List<ReplicaMove> moves = preview.moves().stream()
+                .filter(move -> request.permissions().canSeeTopic(move.topic()))
                 .limit(MAX_SHOWN_MOVES)
                 .map(move -> new ReplicaMove(move.topic(), move.partition(), move.from(), move.to()))
                 .toList();
         List<NamedPartition> unmovable = preview.stuck().stream()
+                .filter(stuck -> request.permissions().canSeeTopic(stuck.topic()))
                 .limit(MAX_SHOWN_MOVES)
                 .map(stuck -> new NamedPartition(stuck.topic(), stuck.partition()))
                 .toList();
@@ -220,7 +223,7 @@ public final class AdminNodeResource {
                         unmovable));
     }
 
-    /** Reports what the broker still holds. Like the plan of a drain, the response names topics. */
+    /** Reports what the broker still holds. */
     private Future<DrainStatus> drainProgress(ApiRequest request) {
         BrokerRegistration broker = broker(request);
         // Count first: a broker that still has replicas can write new files after the data check.
@@ -229,7 +232,9 @@ public final class AdminNodeResource {
                 ? 0
                 : DrainPreview.of(cluster.image(), broker).stuck().size()
                         + new StalledReassignments(configs.effective(), cluster.image()).countLeaving(broker.nodeId());
-        return admin.dataCheck().obstacles(broker.nodeId(), Departure.REMOVE).map(obstacles -> {
+        return admin.dataCheck().obstacles(broker.nodeId(), Departure.REMOVE).map(found -> {
+            List<String> obstacles =
+                    new HiddenTopics(cluster.image(), request.permissions().access()).withhold(found);
             List<String> remaining = new ArrayList<>();
             if (replicas > 0) {
                 remaining.add("Broker " + broker.nodeId() + " hosts " + Amounts.count(replicas, "replica") + ".");
@@ -251,7 +256,10 @@ public final class AdminNodeResource {
         int broker = broker(request).nodeId();
         boolean dryRun = request.dryRun();
         return (dryRun ? dryRunAdmin : admin)
-                .unregister(broker, request.queryFlag("accept_data_loss"))
+                .unregister(
+                        broker,
+                        request.queryFlag("accept_data_loss"),
+                        request.permissions().access())
                 .map(Problems::valueOf)
                 .map(new RemovedBroker(dryRun, broker));
     }

@@ -8,6 +8,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.HiddenTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.BrokerRetirement;
@@ -49,19 +50,29 @@ public final class BrokerRetirementResource {
         return metadata.submit(state -> {
                     List<MetadataChange> changes = new ArrayList<>();
                     Outcome<BrokerRetirement> plan = BrokerRetirement.plan(state.image(), broker, changes::add);
-                    return new Decision<>(dryRun ? List.of() : changes, plan);
+                    HiddenTopics hidden = new HiddenTopics(
+                            state.image(), request.permissions().access());
+                    Outcome<RetirementPlan> reply = plan instanceof Outcome.Refused<BrokerRetirement> refused
+                            ? Outcome.refused(
+                                    refused.error().reason(),
+                                    hidden.withhold(refused.error().message()))
+                            : plan.map(done -> new RetirementPlan(
+                                    dryRun,
+                                    broker,
+                                    done.replaced().size(),
+                                    done.reduced().size(),
+                                    shown(done.replaced(), hidden),
+                                    shown(done.reduced(), hidden)));
+                    return new Decision<>(dryRun ? List.of() : changes, reply);
                 })
-                .map(outcome -> Problems.valueOf(Problems.valueOf(outcome)))
-                .map(plan -> new RetirementPlan(
-                        dryRun,
-                        broker,
-                        plan.replaced().size(),
-                        plan.reduced().size(),
-                        shown(plan.replaced()),
-                        shown(plan.reduced())));
+                .map(outcome -> Problems.valueOf(Problems.valueOf(outcome)));
     }
 
-    private static List<String> shown(List<String> partitions) {
-        return partitions.stream().sorted().limit(MAX_SHOWN_PARTITIONS).toList();
+    private static List<String> shown(List<String> partitions, HiddenTopics hidden) {
+        return partitions.stream()
+                .filter(partition -> !hidden.areNamedIn(partition))
+                .sorted()
+                .limit(MAX_SHOWN_PARTITIONS)
+                .toList();
     }
 }

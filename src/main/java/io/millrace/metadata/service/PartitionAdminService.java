@@ -4,6 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.HiddenTopics;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -17,6 +18,9 @@ import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.BrokerDataCheck.Departure;
+import io.millrace.security.access.Access;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -97,26 +101,30 @@ public final class PartitionAdminService {
 
     /**
      * Runs an election for every partition that needs one of this kind, and returns results for only those partitions.
+     * The results omit the topics that the caller may not describe.
      */
-    public Future<Outcome<List<Election>>> electWhereNeeded(ElectLeader.Kind kind) {
-        return elect(image -> needed(image, kind), MAX_REPORT_POLLS);
-    }
-
-    /** Unregisters a stopped broker that has no replicas, if the remaining brokers have all of its other data. */
-    public Future<Outcome<BrokerRegistration>> unregister(int nodeId) {
-        return unregister(nodeId, false);
+    public Future<Outcome<List<Election>>> electWhereNeeded(ElectLeader.Kind kind, Access caller) {
+        return elect(image -> needed(image, kind), MAX_REPORT_POLLS)
+                .map(outcome -> outcome.map(elections -> elections.stream()
+                        .filter(election -> caller.allows(
+                                Operation.DESCRIBE,
+                                ResourceKind.TOPIC,
+                                election.command().topic()))
+                        .toList()));
     }
 
     /**
-     * Unregisters a stopped broker that has no replicas.
+     * Unregisters a stopped broker that has no replicas, if the remaining brokers have all of its other data.
      *
      * @param acceptDataLoss whether to skip the {@link #dataCheck}
      */
-    public Future<Outcome<BrokerRegistration>> unregister(int nodeId, boolean acceptDataLoss) {
+    public Future<Outcome<BrokerRegistration>> unregister(int nodeId, boolean acceptDataLoss, Access caller) {
         Future<List<String>> checked =
                 acceptDataLoss ? Future.succeededFuture(List.of()) : dataCheck.obstacles(nodeId, Departure.REMOVE);
         return checked.compose(RequestScope.carry(obstacles -> metadata.submit(state -> unlessNeeded(
-                        BrokerDecisions.unregister(state, nodeId, metadata.liveBrokers(state)), nodeId, obstacles))))
+                        BrokerDecisions.unregister(state, nodeId, metadata.liveBrokers(state)),
+                        nodeId,
+                        new HiddenTopics(state.image(), caller).withhold(obstacles)))))
                 .map(Outcome::flatten);
     }
 

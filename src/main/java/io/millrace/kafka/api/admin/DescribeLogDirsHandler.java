@@ -5,6 +5,8 @@ import io.millrace.kafka.api.RequestContext;
 import io.millrace.partition.logdir.LogDirService;
 import io.millrace.partition.logdir.LogDirService.LogDirDescription;
 import io.millrace.partition.logdir.LogDirService.ReplicaInfo;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +26,8 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * DescribeLogDirs (key 35), versions 1-5: v3 adds a top-level error, v4 the volume size (KIP-827), v5 whether a
  * directory is cordoned (KIP-1066). A null topic list means all topics.
+ *
+ * <p>Differs from Kafka: topics that the caller may not describe are omitted.
  */
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
     private final LogDirService logDirs;
@@ -34,7 +38,12 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
 
     @Override
     public Future<DescribeLogDirsResponseData> handle(RequestContext context, DescribeLogDirsRequestData request) {
-        Predicate<ReplicaInfo> wanted = replicaFilter(request);
+        Predicate<ReplicaInfo> wanted = replicaFilter(request)
+                .and(replica -> context.access()
+                        .allows(
+                                Operation.DESCRIBE,
+                                ResourceKind.TOPIC,
+                                replica.topicPartition().topic()));
         return logDirs.describe()
                 .map(directories -> new DescribeLogDirsResponseData()
                         .setResults(directories.stream()

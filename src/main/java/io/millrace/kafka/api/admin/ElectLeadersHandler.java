@@ -43,7 +43,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
         }
         Kind kind = request.electionType() == UNCLEAN ? Kind.UNCLEAN : Kind.PREFERRED;
         if (request.topicPartitions() == null) {
-            return partitions.electWhereNeeded(kind).map(ElectLeadersHandler::toResponse);
+            return partitions.electWhereNeeded(kind, context.access()).map(ElectLeadersHandler::toResponse);
         }
         List<ElectLeader> commands = new ArrayList<>();
         for (TopicPartitions topic : request.topicPartitions()) {

@@ -5,6 +5,8 @@ import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * ListConfigResources (key 74), versions 0-1: v0 lists client metrics only; v1 filters by type, and an empty filter
- * means all (KIP-1142). Only groups that have their own configs are listed.
+ * means all (KIP-1142). Only groups that have their own configs are listed. Topics and groups that the caller may not
+ * describe are omitted.
  */
 final class ListConfigResourcesHandler
         implements ApiHandler<ListConfigResourcesRequestData, ListConfigResourcesResponseData> {
@@ -45,7 +48,7 @@ final class ListConfigResourcesHandler
         }
         Set<Byte> all = context.apiVersion() == 0 ? Set.of(ConfigResource.Type.CLIENT_METRICS.id()) : SUPPORTED_TYPES;
         Set<Byte> wanted = request.resourceTypes().isEmpty() ? all : new HashSet<>(request.resourceTypes());
-        ClusterImage image = cluster.image();
+        ClusterImage image = cluster.image().visibleTo(context.access());
         List<ListConfigResourcesResponseData.ConfigResource> resources = Stream.of(
                         list(
                                 wanted,
@@ -57,7 +60,10 @@ final class ListConfigResourcesHandler
                         list(
                                 wanted,
                                 ConfigResource.Type.GROUP,
-                                image.dynamicConfigs().groups().keySet(),
+                                image.dynamicConfigs().groups().keySet().stream()
+                                        .filter(group ->
+                                                context.access().allows(Operation.DESCRIBE, ResourceKind.GROUP, group))
+                                        .collect(Collectors.toSet()),
                                 Function.identity()),
                         list(
                                 wanted,

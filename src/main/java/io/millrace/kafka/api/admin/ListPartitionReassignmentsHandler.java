@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 
-/** ListPartitionReassignments (key 46), version 0 (KIP-455). Topics without a reassignment in progress are omitted. */
+/** ListPartitionReassignments (key 46), version 0 (KIP-455). Omits the topics that have no reassignment in progress, and those that the caller may not describe. */
 final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData> {
     private final ClusterView cluster;
@@ -28,7 +28,7 @@ final class ListPartitionReassignmentsHandler
     @Override
     public Future<ListPartitionReassignmentsResponseData> handle(
             RequestContext context, ListPartitionReassignmentsRequestData request) {
-        ClusterImage image = cluster.image();
+        ClusterImage image = cluster.image().visibleTo(context.access());
         ListPartitionReassignmentsResponseData response =
                 new ListPartitionReassignmentsResponseData().setErrorMessage(null);
         if (request.topics() == null) {

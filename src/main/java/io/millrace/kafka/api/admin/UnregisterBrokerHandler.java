@@ -23,7 +23,9 @@ final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerReques
 
     @Override
     public Future<UnregisterBrokerResponseData> handle(RequestContext context, UnregisterBrokerRequestData request) {
-        return partitions.unregister(request.brokerId()).map(UnregisterBrokerHandler::toResponse);
+        return partitions
+                .unregister(request.brokerId(), false, context.access())
+                .map(UnregisterBrokerHandler::toResponse);
     }
 
     private static UnregisterBrokerResponseData toResponse(Outcome<BrokerRegistration> outcome) {
