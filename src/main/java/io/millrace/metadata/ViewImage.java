@@ -39,21 +39,18 @@ public record ViewImage(
      */
     public TopicRegistration shownTo(TopicRegistration topic, Predicate<String> mayRead) {
         ViewRegistration view = byId.get(topic.id());
-        if (view == null || view.filter().isEmpty()) {
-            return topic;
-        }
-        TopicRegistration source = topicOf(view);
-        boolean masks = !view.mask().isEmpty()
-                || (view.inheritsMask()
-                        && !source.overrides()
-                                .getOrDefault(ViewRegistration.TOPIC_MASK, "")
-                                .isBlank());
-        if (!masks || mayRead.test(source.name())) {
+        if (view == null || !hidesFilter(view, mayRead)) {
             return topic;
         }
         Map<String, String> shown = new HashMap<>(topic.overrides());
         shown.put(ViewRegistration.FILTER, ViewRegistration.HIDDEN_FILTER);
         return new TopicRegistration(topic.id(), topic.name(), shown, topic.partitions());
+    }
+
+    /** Returns whether {@link #shownTo} hides the filter of one of these views. */
+    public boolean hidesFilter(ViewRegistration view, Predicate<String> mayRead) {
+        TopicRegistration source = topicOf(view);
+        return !view.filter().isEmpty() && view.masksAny(source.overrides()) && !mayRead.test(source.name());
     }
 
     /** Returns the view with this ID, or with this name if the ID is {@link TopicId#ZERO}. Allocates nothing. */

@@ -45,6 +45,12 @@ public record ViewRegistration(TopicId id, String name, TopicId topicId, Map<Str
         return !overrides.getOrDefault(INHERIT_MASK, "").strip().equalsIgnoreCase("false");
     }
 
+    /** Returns whether the view masks a field, given the configs of its topic. */
+    public boolean masksAny(Map<String, String> topicConfigs) {
+        return !mask().isEmpty()
+                || (inheritsMask() && !topicConfigs.getOrDefault(TOPIC_MASK, "").isBlank());
+    }
+
     /** Returns whether the view returns a tombstone in place of a record that does not match. */
     public boolean emitsTombstones() {
         return overrides.getOrDefault(TOMBSTONES, "").strip().equalsIgnoreCase("true");

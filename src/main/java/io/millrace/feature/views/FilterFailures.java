@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class FilterFailures {
     private static final long ALERT_NANOS = TimeUnit.HOURS.toNanos(24);
     private static final int MAX_LISTED_PARTITIONS = 10;
+    private static final String GENERAL_HINT = "Search the topic with the same filter to see the error.";
 
     private final Map<Integer, Range> byPartition = new ConcurrentSkipListMap<>();
     private volatile @Nullable Latest latest;
@@ -52,7 +53,7 @@ final class FilterFailures {
                 .filter(field -> filter.missingField(field).isPresent())
                 .findFirst()
                 .map(field -> "A record lacked the field " + String.join(".", field) + ".")
-                .orElse("Search the topic with the same filter to see the error.");
+                .orElse(GENERAL_HINT);
     }
 
     Optional<LocalAlert> alert(ViewDefinition current, long nowNanos) {
@@ -61,8 +62,10 @@ final class FilterFailures {
             return Optional.empty();
         }
         String view = current.view().name();
+        // A field's path is part of the filter, which can quote a masked value.
+        String hint = current.view().masksAny(current.topicConfigs()) ? GENERAL_HINT : failure.hint();
         String advice = failure.expression().equals(current.filter())
-                ? failure.hint() + " Correct view.filter, or test optional fields with has()."
+                ? hint + " Correct view.filter, or test optional fields with has()."
                 : "The filter has been changed since.";
         long count = byPartition.values().stream().mapToLong(Range::count).sum();
         return Optional.of(LocalAlert.warning(

@@ -144,7 +144,7 @@ public final class AdminBrokerResource {
             ConfigPlan plan = ConfigPlan.of(
                     command,
                     before,
-                    other ? List.of() : configs.describeAfter(change),
+                    other ? List.of() : configs.describeAfter(change, request.permissions()::mayRead),
                     ConfigChanges.warnings(body.configs(), ignoredConfigs(command)));
             return dryRun ? effects.of(change).map(plan::asDryRun) : Future.succeededFuture(plan);
         });

@@ -258,7 +258,7 @@ public final class AdminTopicResource {
                     .map(warnings -> ConfigPlan.of(
                             command,
                             before,
-                            configs.describeAfter(change),
+                            configs.describeAfter(change, request.permissions()::mayRead),
                             ConfigChanges.warnings(body.configs(), warnings)))
                     .compose(plan -> dryRun
                             ? topicUsage

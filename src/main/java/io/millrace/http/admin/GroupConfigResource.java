@@ -55,7 +55,7 @@ public final class GroupConfigResource {
             ConfigPlan plan = ConfigPlan.of(
                     command,
                     before,
-                    configs.describeAfter(Problems.valueOf(outcomes.get(0))),
+                    configs.describeAfter(Problems.valueOf(outcomes.get(0)), request.permissions()::mayRead),
                     ConfigChanges.warnings(
                             body.configs(), dlqWarning(request, body.configs().get(DLQ_TOPIC))));
             return new ConfigPlan(request.dryRun(), plan.changes(), null, plan.warnings());

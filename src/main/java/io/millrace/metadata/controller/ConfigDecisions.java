@@ -111,7 +111,7 @@ final class ConfigDecisions {
         ViewRegistration view = image.views().byName().get(name);
         if (view != null) {
             return after.map(overrides -> ViewDecisions.withoutDescribedDefaults(broker, image, view, overrides))
-                    .flatMap(overrides -> ViewDecisions.alter(view, overrides, command.mayRead()))
+                    .flatMap(overrides -> ViewDecisions.alter(image, view, overrides, command))
                     .flatMap(change -> ViewDecisions.requireTombstoneChoice(broker, image, change));
         }
         if (after instanceof Outcome.Done<Map<String, String>> done) {

@@ -105,9 +105,22 @@ final class ViewDecisions {
                 : Outcome.done(changed(id, command.name(), topic.get().id(), name, configs));
     }
 
-    /** Evaluates new configs for a view. */
+    /**
+     * Evaluates new configs for a view. A caller from whom the filter is hidden can write back {@code ***} to keep it. Any other
+     * filter counts as a change, so that the result does not confirm a guess.
+     */
     static Outcome<MetadataChange> alter(
-            ViewRegistration view, Map<String, String> configs, Predicate<String> mayRead) {
+            ClusterImage image, ViewRegistration view, Map<String, String> requested, AlterConfig command) {
+        Predicate<String> mayRead = command.mayRead();
+        Map<String, String> configs = new HashMap<>(requested);
+        if (image.views().hidesFilter(view, mayRead)
+                && command.operations().stream()
+                        .anyMatch(operation -> operation.key().equals(FILTER))) {
+            if (!ViewRegistration.HIDDEN_FILTER.equals(configs.get(FILTER))) {
+                return notAuthorized("change", view.name(), view.topic());
+            }
+            configs.put(FILTER, view.overrides().getOrDefault(FILTER, ""));
+        }
         if (!configs.getOrDefault(OF, "").strip().equals(view.topic())) {
             return Outcome.refused(
                     Reason.INVALID_CONFIG,

@@ -141,13 +141,14 @@ public final class ConfigService {
     }
 
     /** Returns the configs that a change gives its topic, view or group, or else this broker. */
-    public List<ConfigValue> describeAfter(MetadataChange change) {
+    public List<ConfigValue> describeAfter(MetadataChange change, Predicate<String> mayRead) {
         ClusterImage then = imageAfter(change);
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);
         if (change instanceof MetadataChange.GroupConfigChanged group) {
             return GroupOverrides.of(broker, group.overrides()).describe();
         }
         return definitionAfter(change)
+                .map(topic -> then.views().shownTo(topic, mayRead))
                 .map(topic -> EffectiveConfigs.describe(broker, then, topic.overrides()))
                 .orElseGet(() -> ConfigDescriptions.ofBroker(broker));
     }

@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -92,6 +94,24 @@ class ViewAccessTest {
                     .contains("view.filter", "***")
                     .doesNotContain(":\"headers.region");
         }
+    }
+
+    @Test
+    void aChangeNeitherShowsAHiddenFilterNorConfirmsAGuess() {
+        String path = "/admin/topics/shared-eu/configs?dry_run=true";
+        Function<String, HttpProbe.Answer> setFilter = filter -> asAnn(
+                "PATCH",
+                path,
+                JsonObject.of("configs", Map.of("view.filter", filter)).encode());
+
+        HttpProbe.Answer kept = setFilter.apply("***");
+        HttpProbe.Answer right = setFilter.apply(EU);
+        HttpProbe.Answer wrong = setFilter.apply("false");
+
+        assertThat(kept.status()).as(kept.body()).isEqualTo(200);
+        assertThat(kept.body()).doesNotContain("headers.region");
+        assertThat(right.status()).isEqualTo(403);
+        assertThat(right.body()).isEqualTo(wrong.body());
     }
 
     private ViewClient client(String user) {
