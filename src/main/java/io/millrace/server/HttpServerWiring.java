@@ -15,6 +15,7 @@ import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.HttpAccess;
+import io.millrace.http.admin.BrowserCaResource;
 import io.millrace.http.admin.HealthMetrics;
 import io.millrace.http.admin.MetricsResource;
 import io.millrace.http.server.HttpAuthMechanisms;
@@ -159,6 +160,7 @@ final class HttpServerWiring {
                 Peers.of(resources, config.nodeId()),
                 metrics(resources.vertx(), telemetry, sources, health),
                 new ApiTokenResource(tokens, services.access()),
+                new BrowserCaResource(services.cluster(), security.generatedHttpCertificate()),
                 new LocalPasswordClients(
                         resources.vertx(), services.cluster(), security::logins, users.logins(), clock),
                 health,

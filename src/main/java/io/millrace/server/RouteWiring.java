@@ -16,6 +16,7 @@ import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.BrowserCaResource;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.admin.MetricsResource;
 import io.millrace.http.alert.AlertSource;
@@ -132,6 +133,7 @@ final class RouteWiring {
             PeerCalls peers,
             MetricsResource metrics,
             ApiTokenResource tokens,
+            BrowserCaResource browserCa,
             LocalPasswordClients passwordClients,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier isServing) {
@@ -153,6 +155,7 @@ final class RouteWiring {
                 vertx::timer);
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
         RouteTable.Builder routes = RouteTable.builder();
+        browserCa.addTo(routes);
         RecordProducer producer = new RecordProducer(
                 new LeaderFollowingAppends(appends::append, services.cluster(), vertx::timer),
                 services.configs(),

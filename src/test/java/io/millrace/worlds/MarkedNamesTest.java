@@ -27,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,7 +53,7 @@ class MarkedNamesTest {
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-z_]+)}");
     private static final Map<String, List<String>> ARGUMENTS = Map.ofEntries(
-            Map.entry("topic", List.of("mine", "dlq.queue.workers", "dlq.queue.own")),
+            Map.entry("topic", List.of("mine", "masked", "dlq.queue.workers", "dlq.queue.own")),
             Map.entry("group", List.of("readers", "classic", "workers")),
             Map.entry("queue", List.of("workers")),
             Map.entry("user", List.of(World.OPERATOR)),
@@ -77,11 +78,11 @@ class MarkedNamesTest {
 
     /**
      * The routes of which only an error is searched. They need ALTER on the cluster, or an object that is not planted: a Streams
-     * group, a consumer instance, a committed table, a schema's GUID or a subject's own settings.
+     * group, a consumer instance, a committed table, a schema's GUID, a subject's own settings or a generated certificate.
      */
     private static final Pattern MAY_FAIL = Pattern.compile(
-            "/admin/backups/.*|/admin/brokers/.*/(diagnostics|drain)"
-                    + "|/admin/groups/.*/streams|/consumers/.*|/iceberg/files/.*|/iceberg/.*/\\{table}.*|/schemas/guids/.*|/(config|mode)/.*");
+            "/admin/backups/.*|/admin/brokers/.*/diagnostics"
+                    + "|/admin/groups/.*/streams|/consumers/.*|/iceberg/files/.*|/iceberg/.*/\\{table}.*|/schemas/guids/.*|/(config|mode)/.*|/admin/cluster/browser-ca");
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -105,6 +106,8 @@ class MarkedNamesTest {
             Await.untilAsserted("the marked names are reported", () -> {
                 assertThat(read(World.OPERATOR, "/admin/alerts")).contains("zqx-group", "zqx-topic-0");
                 assertThat(read(World.OPERATOR, "/metrics")).contains("zqx-group", "zqx-topic");
+                // Only recent traffic counts, and planting can take a while.
+                operator("POST", "/api/v1/topics/zqx-topic/records", "\"zqx-value\"");
                 assertThat(read(World.OPERATOR, "/admin/hot-partitions")).contains("zqx-topic");
             });
 
@@ -124,18 +127,26 @@ class MarkedNamesTest {
                 }
             }
 
-            assertSoftly(softly -> {
-                softly.assertThat(leaks).isEmpty();
-                softly.assertThat(failing)
-                        .as("routes without a successful response")
-                        .allMatch(MAY_FAIL.asMatchPredicate());
-            });
+            assertThat(kafkaListings()).contains("mine").doesNotContain("zqx");
             assertThat(read(World.CALLER, "/metrics")).contains("topic=\"mine\"", "consumergroup=\"readers\"");
             assertThat(read(World.CALLER, "/admin/alerts")).contains("\"group\":\"readers\"");
             assertThat(read(World.CALLER, "/admin/tokens")).contains("\"topics\":[\"mine\"],\"groups\":[\"*\"]");
             assertThat(read(World.OPERATOR, "/admin/tokens")).contains("zqx-topic", "zqx-group");
             assertThat(read(World.CALLER, "/topics/mine/stream?from=earliest")).contains("data:");
             assertMutesAreHidden();
+
+            grantOnCluster(AclOperation.ALTER);
+            Response drain = get(World.CALLER, "/admin/brokers/1/drain");
+            assertThat(drain.status()).isEqualTo(200);
+            assertThat(drain.text()).doesNotContain("zqx");
+            failing.remove("/admin/brokers/{broker}/drain");
+
+            assertSoftly(softly -> {
+                softly.assertThat(leaks).isEmpty();
+                softly.assertThat(failing)
+                        .as("routes without a successful response")
+                        .allMatch(MAY_FAIL.asMatchPredicate());
+            });
         } finally {
             cleanups.forEach(Runnable::run);
             world.close();
@@ -154,6 +165,29 @@ class MarkedNamesTest {
                     .contains("\"subject\":\"readers\"")
                     .doesNotContain("zqx");
         }
+    }
+
+    /** Returns the responses of the Kafka APIs that list topics with a permission on the cluster alone. */
+    private String kafkaListings() throws Exception {
+        try (Admin caller = Admin.create(world.callerConfigs())) {
+            return List.of(
+                            caller.describeLogDirs(List.of(1)).allDescriptions().get(),
+                            caller.listConfigResources().all().get(),
+                            caller.listPartitionReassignments().reassignments().get())
+                    .toString();
+        }
+    }
+
+    private void grantOnCluster(AclOperation operation) throws Exception {
+        world.operator()
+                .createAcls(List.of(Furnishing.rule(
+                        ResourceType.CLUSTER,
+                        "kafka-cluster",
+                        PatternType.LITERAL,
+                        operation,
+                        AclPermissionType.ALLOW)))
+                .all()
+                .get();
     }
 
     private static List<String> routes() throws Exception {
@@ -227,6 +261,8 @@ class MarkedNamesTest {
                                         operation,
                                         AclPermissionType.ALLOW)))
                 .collect(Collectors.toList());
+        acls.add(Furnishing.rule(
+                ResourceType.TOPIC, "unread", PatternType.LITERAL, AclOperation.READ, AclPermissionType.DENY));
         world.operator().createAcls(acls).all().get();
     }
 
@@ -296,6 +332,23 @@ class MarkedNamesTest {
             reject("mine", "own");
         }
         if (InstalledFeatures.contains("views")) {
+            create("unread", Map.of());
+            operator("POST", "/api/v1/topics/unread/records", "{\"card\":\"zqx-card\"}");
+            operator(
+                    "POST",
+                    "/admin/topics",
+                    JsonObject.of(
+                                    "topic_name",
+                                    "masked",
+                                    "configs",
+                                    Map.of(
+                                            "view.of",
+                                            "unread",
+                                            "view.mask",
+                                            "value.card",
+                                            "view.filter",
+                                            "value.card == 'zqx-card'"))
+                            .encode());
             operator(
                     "POST",
                     "/admin/topics",

@@ -87,6 +87,16 @@ public record CertificateAuthority(Identity identity) {
         return identity.certificate();
     }
 
+    /**
+     * Returns a certificate that peers can trust in place of {@link #certificate}. They then accept only servers whose
+     * certificates have no other names than these.
+     *
+     * @param names at least one lowercase host name and one IP address
+     */
+    public X509Certificate certificateLimitedTo(List<String> names) {
+        return CertificateSigner.constrainedCa(identity, names);
+    }
+
     /** Returns the certificate and private key as PEM, for a file that only its owner can read. */
     public String secretPem() {
         return Identity.pem(certificate()) + identity.keyPem();

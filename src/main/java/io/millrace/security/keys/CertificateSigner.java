@@ -4,6 +4,7 @@ import io.millrace.common.IpAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -19,8 +20,11 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -44,8 +48,10 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.TBSCertificate;
@@ -80,6 +86,65 @@ final class CertificateSigner {
         }
     }
 
+    /** Returns another self-signed certificate for the subject and key of a CA, valid only for servers with these names. */
+    static X509Certificate constrainedCa(Identity authority, List<String> names) {
+        X509Certificate original = authority.certificate();
+        try {
+            byte[] keyId = keyId(original);
+            ExtensionsGenerator extensions = new ExtensionsGenerator();
+            extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+            extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+            extensions.addExtension(
+                    Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+            extensions.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId));
+            extensions.addExtension(Extension.nameConstraints, true, constraints(names));
+            // Browsers reject two certificates with the same issuer and serial number.
+            byte[] serial = MessageDigest.getInstance("SHA-256")
+                    .digest(extensions.generate().getEncoded());
+            X500Name subject = subject(original);
+            Validity validity = new Validity(
+                    original.getNotBefore().toInstant(), original.getNotAfter().toInstant());
+            return sign(subject, original.getPublicKey(), serial, validity, extensions, subject, authority.key());
+        } catch (IOException | GeneralSecurityException unusable) {
+            throw new IllegalStateException("cannot sign with a loaded key", unusable);
+        }
+    }
+
+    /**
+     * A permitted host name includes its subdomains, which for a machine named {@code app} is a whole top-level domain. They
+     * are excluded again, unless one of them is permitted. A type without a permitted name would be unconstrained.
+     */
+    private static NameConstraints constraints(List<String> names) {
+        List<GeneralName> permitted = new ArrayList<>();
+        List<GeneralName> excluded = new ArrayList<>();
+        for (String name : names) {
+            Optional<InetAddress> ip = IpAddress.of(name);
+            if (ip.isPresent()) {
+                byte[] address = ip.get().getAddress();
+                byte[] withMask = Arrays.copyOf(address, 2 * address.length);
+                Arrays.fill(withMask, address.length, withMask.length, (byte) -1);
+                permitted.add(new GeneralName(GeneralName.iPAddress, new DEROctetString(withMask)));
+            } else {
+                permitted.add(new GeneralName(GeneralName.dNSName, name));
+                if (names.stream().noneMatch(other -> other.endsWith("." + name))) {
+                    excluded.add(new GeneralName(GeneralName.dNSName, "." + name));
+                }
+            }
+        }
+        if (excluded.isEmpty() || permitted.stream().noneMatch(name -> name.getTagNo() == GeneralName.iPAddress)) {
+            throw new IllegalArgumentException("name constraints need a host name and an IP address: " + names);
+        }
+        return new NameConstraints(subtrees(permitted), subtrees(excluded));
+    }
+
+    private static GeneralSubtree[] subtrees(List<GeneralName> names) {
+        return names.stream().map(GeneralSubtree::new).toArray(GeneralSubtree[]::new);
+    }
+
+    private static X500Name subject(X509Certificate certificate) {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    }
+
     /** Returns a certificate for servers and clients. */
     static X509Certificate endEntity(
             String name, List<String> addresses, PublicKey key, Validity validity, Identity issuer) {
@@ -96,9 +161,7 @@ final class CertificateSigner {
                         addresses.stream().map(CertificateSigner::address).toArray(GeneralName[]::new);
                 extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
             }
-            X500Name issuerName = X500Name.getInstance(
-                    issuer.certificate().getSubjectX500Principal().getEncoded());
-            return sign(name, key, validity, extensions, issuerName, issuer.key());
+            return sign(name, key, validity, extensions, subject(issuer.certificate()), issuer.key());
         } catch (IOException | GeneralSecurityException unusable) {
             throw new IllegalStateException("cannot sign with a loaded key", unusable);
         }
@@ -114,15 +177,27 @@ final class CertificateSigner {
             throws IOException, GeneralSecurityException {
         byte[] keyId = keyId(key);
         extensions.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId));
+        // Each of these certificates has a key of its own, so the serial number is unique.
+        return sign(commonName(name), key, keyId, validity, extensions, issuer, signer);
+    }
+
+    private static X509Certificate sign(
+            X500Name subject,
+            PublicKey key,
+            byte[] serial,
+            Validity validity,
+            ExtensionsGenerator extensions,
+            X500Name issuer,
+            PrivateKey signer)
+            throws IOException, GeneralSecurityException {
         AlgorithmIdentifier algorithm = algorithm(signer);
         V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
-        // Each certificate has a key of its own, so this is unique.
-        fields.setSerialNumber(new ASN1Integer(new BigInteger(1, keyId, 0, SERIAL_BYTES)));
+        fields.setSerialNumber(new ASN1Integer(new BigInteger(1, serial, 0, SERIAL_BYTES)));
         fields.setSignature(algorithm);
         fields.setIssuer(issuer);
         fields.setStartDate(time(validity.start()));
         fields.setEndDate(time(validity.end()));
-        fields.setSubject(commonName(name));
+        fields.setSubject(subject);
         fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
         fields.setExtensions(extensions.generate());
         TBSCertificate body = fields.generateTBSCertificate();

@@ -3,6 +3,7 @@ package io.millrace.security.transport;
 import io.millrace.common.text.SocketErrorMessages;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeyStores;
+import io.millrace.security.keys.ServerNameKeys;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.LoadedKeys;
@@ -68,7 +69,8 @@ public final class TlsFactory {
     }
 
     /** Creates the context of a Kafka listener or the HTTP port. */
-    static SslContext listener(String port, TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
+    static SslContext listener(String port, TlsSettings settings, LoadedKeys keys, Map<String, Identity> byHostName)
+            throws UnusableKeysException {
         CipherSuites suites = CipherSuites.of(settings.protocols(), settings.cipherSuites());
         if (!suites.unknown().isEmpty()) {
             log.warn("{}: ignoring the unsupported cipher suites {} in ssl.cipher.suites", port, suites.unknown());
@@ -77,7 +79,10 @@ public final class TlsFactory {
         Optional<String> obstacle = obstacle(settings.provider(), mutual, "ssl.provider")
                 .or(() -> BoringSsl.obstacle(keys.identities().stream().map(Identity::certificate), suites));
         return create(port, keys.identities(), obstacle, provider -> {
-            SslContextBuilder builder = SslContextBuilder.forServer(keys.keyManagers());
+            SslContextBuilder builder = byHostName.isEmpty()
+                    ? SslContextBuilder.forServer(keys.keyManagers())
+                    : SslContextBuilder.forServer(
+                            new ServerNameKeys(keys.identities().getFirst(), byHostName));
             if (settings.http2()) {
                 builder.applicationProtocolConfig(HTTP_VERSIONS);
             }

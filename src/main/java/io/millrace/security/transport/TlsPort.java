@@ -1,5 +1,6 @@
 package io.millrace.security.transport;
 
+import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.PrincipalMapping;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.tls.LoadedKeys;
@@ -13,6 +14,8 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SSLEngineOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.spi.tls.SslContextFactory;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The TLS context of a Kafka listener or the HTTP port. Thread-safe: new connections use an immutable value held in a
@@ -22,28 +25,40 @@ public final class TlsPort {
     private final String name;
     private final boolean http2;
     private final PrincipalMapping principalMapping;
+    private final Function<Identity, Map<String, Identity>> byHostName;
 
     /** Vert.x requires keys in its options, although it does not create the context. */
     private final KeyCertOptions initialKeys;
 
     private volatile SslContext context;
 
+    /** Creates a port whose certificate does not depend on the host name that a client asks for. */
+    public TlsPort(String name, TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
+        this(name, settings, keys, _ -> Map.of());
+    }
+
     /**
      * Creates and tests the context.
      *
      * @param name the port's name in messages
+     * @param byHostName returns what replaces a loaded identity for clients that ask for a host name
      */
-    public TlsPort(String name, TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
+    public TlsPort(
+            String name, TlsSettings settings, LoadedKeys keys, Function<Identity, Map<String, Identity>> byHostName)
+            throws UnusableKeysException {
         this.name = name;
+        this.byHostName = byHostName;
         this.http2 = settings.http2();
         this.principalMapping = settings.principalMapping();
         this.initialKeys = KeyCertOptions.wrap(keys.keyManagers());
-        this.context = TlsFactory.listener(name, settings, keys);
+        this.context = TlsFactory.listener(
+                name, settings, keys, byHostName.apply(keys.identities().getFirst()));
     }
 
     /** Installs new keys for subsequent connections, if they pass a handshake. */
     public void reloadKeys(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
-        context = TlsFactory.listener(name, settings, keys);
+        context = TlsFactory.listener(
+                name, settings, keys, byHostName.apply(keys.identities().getFirst()));
     }
 
     /** Returns the mapping from certificate subjects to principal names. */

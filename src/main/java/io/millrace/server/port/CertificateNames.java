@@ -1,6 +1,7 @@
 package io.millrace.server.port;
 
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.own.RenewingCertificate;
 import io.millrace.server.address.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,12 +10,9 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Finds the names and addresses for which a generated certificate must be valid. Stateless. */
 final class CertificateNames {
-    private static final Pattern CERTIFIABLE = Pattern.compile("[A-Za-z0-9._-]+|[0-9a-fA-F:.]+");
-
     private CertificateNames() {}
 
     /** Link-local addresses are left out, because they come and go with containers, and would change the certificate. */
@@ -29,8 +27,7 @@ final class CertificateNames {
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .forEach(address -> names.add(address.getHostAddress().replaceFirst("%.*", "")));
         return names.stream()
-                .filter(name -> !LocalAddresses.isWildcard(name)
-                        && CERTIFIABLE.matcher(name).matches())
+                .filter(name -> !LocalAddresses.isWildcard(name) && RenewingCertificate.isCertifiable(name))
                 .toList();
     }
 

@@ -34,7 +34,7 @@ final class EncryptedPort {
     private final Function<BrokerConfig, TlsSettings> settings;
     private final TlsPort tls;
     private final KeyReloader keys;
-    private final List<X509Certificate> generatingCa;
+    private final Optional<RenewingCertificate> generated;
     private volatile LoadedKeys current;
     private Runnable reloadListener = () -> {};
 
@@ -44,21 +44,27 @@ final class EncryptedPort {
      * @param settings extracts the port's TLS settings from the broker config
      * @throws IOException with a user-facing message, if the keys are unusable
      */
-    EncryptedPort(String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> settings, Clock clock)
+    EncryptedPort(
+            String name,
+            BrokerConfig startup,
+            Function<BrokerConfig, TlsSettings> settings,
+            boolean servesBrowsers,
+            Clock clock)
             throws IOException {
         this.name = name;
         try {
             Optional<RenewingCertificate> generated =
                     settings.apply(startup).keys().isEmpty() ? generate(name, startup, clock) : Optional.empty();
-            this.generatingCa =
-                    generated.map(RenewingCertificate::issuer).stream().toList();
+            this.generated = generated;
             this.settings = settings.andThen(
                     port -> generated.isPresent() && port.keys().isEmpty()
                             ? port.withIdentity(generated.get().at(Instant.ofEpochMilli(clock.nowMs())))
                             : port);
             TlsSettings initial = this.settings.apply(startup);
             this.keys = new KeyReloader(name, initial, clock);
-            this.tls = new TlsPort(name, initial, keys.current());
+            this.tls = servesBrowsers && generated.isPresent()
+                    ? new TlsPort(name, initial, keys.current(), generated.get()::byHostName)
+                    : new TlsPort(name, initial, keys.current());
             if (initial.clientAuth() != ClientAuthMode.NONE
                     && keys.current().trustedCertificates().isEmpty()) {
                 log.warn(
@@ -111,11 +117,16 @@ final class EncryptedPort {
     /** Returns the certificates that new clients check, each key's own one first. Any thread. */
     List<X509Certificate> certificates() {
         LoadedKeys loaded = current;
-        List<X509Certificate> authorities = Stream.concat(generatingCa.stream(), loaded.trustedCertificates().stream())
+        List<X509Certificate> authorities = Stream.concat(
+                        generated.map(RenewingCertificate::issuer).stream(), loaded.trustedCertificates().stream())
                 .toList();
         return loaded.identities().stream()
                 .flatMap(identity -> identity.path(authorities).stream())
                 .toList();
+    }
+
+    Optional<RenewingCertificate> generated() {
+        return generated;
     }
 
     TlsPort tls() {

@@ -22,6 +22,7 @@ import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.PasswordLogin;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
+import io.millrace.security.own.RenewingCertificate;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.security.token.IdentityProviderConfig;
 import io.millrace.security.token.OidcLoginConfig;
@@ -83,6 +84,7 @@ public final class PortSecurity {
                                 config,
                                 now -> TlsSettings.of(
                                         now.of(listener), now.protocol(listener).usesSasl()),
+                                false,
                                 clock));
             }
         }
@@ -95,7 +97,7 @@ public final class PortSecurity {
         signIn = web.enabled() && web.authenticationRequired() ? signIn(everywhere) : Optional.empty();
         http = web.enabled() && web.tls().isPresent()
                 ? Optional.of(new EncryptedPort(
-                        "HTTP", config, now -> TlsSettings.of(now.http().tls().orElseThrow(), true), clock))
+                        "HTTP", config, now -> TlsSettings.of(now.http().tls().orElseThrow(), true), true, clock))
                 : Optional.empty();
     }
 
@@ -213,6 +215,11 @@ public final class PortSecurity {
     public Optional<TlsPort> httpTlsSetup(Runnable renewed) {
         http.ifPresent(port -> port.onReload(renewed));
         return http.map(EncryptedPort::tls);
+    }
+
+    /** Returns the certificate of the HTTP port, if the broker generates it. */
+    public Optional<RenewingCertificate> generatedHttpCertificate() {
+        return http.flatMap(EncryptedPort::generated);
     }
 
     /** Starts fetching signing keys from the identity providers, which takes some time. */

@@ -2,6 +2,7 @@ package io.millrace.security.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.millrace.common.Secret;
 import io.millrace.security.transport.LocalHandshake;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("programs")
@@ -48,6 +50,37 @@ class CertificateAuthorityTest {
                 .contains("Issuer: CN=Müller & Söhne", "Subject: CN=node 1", "DNS:localhost", "IP Address:10.0.0.5")
                 .contains("IP Address:0:0:0:0:0:0:0:1", "DNS:*.example.org");
         assertThat(openssl.run("pkey -in node.pem -check -noout")).contains("Key is valid");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mr1.example, true",
+        "app, true",
+        "10.0.0.5, true",
+        "bank.example, false",
+        "bank.app, false",
+        "www.mr1.example, false",
+        "10.0.0.6, false",
+        "::2, false"
+    })
+    void aLimitedCertificateAcceptsOnlyItsNames(String name, boolean accepted, @TempDir Path directory)
+            throws Exception {
+        Instant now = Instant.now();
+        CertificateAuthority authority = CertificateAuthority.create("ca", now, YEAR);
+        X509Certificate limited = authority.certificateLimitedTo(List.of("mr1.example", "app", "10.0.0.5"));
+        Files.writeString(directory.resolve("ca.pem"), Identity.pem(limited));
+        Files.writeString(
+                directory.resolve("node.pem"),
+                authority.issue("node", List.of(name), now, YEAR).certificatesPem());
+
+        Throwable error = catchThrowable(
+                () -> new OpenSsl(directory).run("verify -x509_strict -purpose sslserver -CAfile ca.pem node.pem"));
+
+        if (accepted) {
+            assertThat(error).isNull();
+        } else {
+            assertThat(error).hasMessageContaining("subtree violation");
+        }
     }
 
     @ParameterizedTest

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.keys.KeyStores;
 import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.testkit.LogCapture;
 import io.millrace.testkit.ManualClock;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +21,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EncryptedPortTest {
     private final ManualClock clock = new ManualClock(1_700_000_000_000L);
@@ -44,6 +50,7 @@ class EncryptedPortTest {
                 "listener",
                 startup,
                 now -> TlsSettings.of(now.of(now.listeners().get(0)), true),
+                true,
                 clock);
     }
 
@@ -61,6 +68,40 @@ class EncryptedPortTest {
             assertThat(presented.getNotAfter().toInstant())
                     .isAfter(Instant.ofEpochMilli(clock.nowMs()).plus(Duration.ofDays(365)));
             assertThat(presented.getSubjectAlternativeNames()).contains(List.of(2, "mr1.example"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BoringSSL", "SunJSSE"})
+    void aClientThatAsksForAHostNameGetsACertificateWithNoOther(String provider) throws Exception {
+        clock.advanceMs(System.currentTimeMillis() - clock.nowMs());
+        secrets.createShared(secrets, "mr1.example:9092", Instant.ofEpochMilli(clock.nowMs()));
+        EncryptedPort port = open(config.with("ssl.provider", provider));
+
+        assertThat(presentedTo(port, "MR1.example").getSubjectAlternativeNames())
+                .containsExactly(List.of(2, "mr1.example"));
+        assertThat(presentedTo(port, "other.example"))
+                .isEqualTo(port.certificates().get(0));
+        assertThat(presentedTo(port, "127.0.0.1")).isEqualTo(port.certificates().get(0));
+    }
+
+    private X509Certificate presentedTo(EncryptedPort port, String host) throws Exception {
+        SSLEngine engine = KeyStores.context(
+                        List.of(), List.of(secrets.authority().certificate()))
+                .createSSLEngine(host, 443);
+        engine.setUseClientMode(true);
+        EmbeddedChannel client = new EmbeddedChannel(new SslHandler(engine));
+        EmbeddedChannel server = new EmbeddedChannel(port.tls().context().newHandler(UnpooledByteBufAllocator.DEFAULT));
+        try {
+            while (!client.outboundMessages().isEmpty()
+                    || !server.outboundMessages().isEmpty()) {
+                EmbeddedChannel sender = client.outboundMessages().isEmpty() ? server : client;
+                (sender.equals(client) ? server : client).writeInbound(sender.<Object>readOutbound());
+            }
+            return (X509Certificate) engine.getSession().getPeerCertificates()[0];
+        } finally {
+            client.finishAndReleaseAll();
+            server.finishAndReleaseAll();
         }
     }
 

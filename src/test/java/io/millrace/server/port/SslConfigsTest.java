@@ -261,6 +261,7 @@ class SslConfigsTest {
                 "listener SSL",
                 config,
                 now -> TlsSettings.of(now.of(now.listeners().get(0)), false),
+                false,
                 SystemClock.INSTANCE);
     }
 
