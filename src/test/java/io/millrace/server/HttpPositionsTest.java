@@ -171,6 +171,25 @@ class HttpPositionsTest {
     }
 
     @Test
+    void aRebalanceCommitsNoResponseThatTheClientHasNotConfirmed() {
+        http.createTopic("crashed", 2);
+        for (int partition = 0; partition < 2; partition++) {
+            assertThat(http.postKafka(
+                                    "/topics/crashed/partitions/" + partition, "json", "{\"records\":[{\"value\":7}]}")
+                            .status())
+                    .isEqualTo(200);
+        }
+        String failed = subscribed("crashed", "failed", EARLIEST);
+        assertThat(poll(failed, 1)).containsExactly(7, 7);
+
+        String next = subscribed("crashed", "next", EARLIEST);
+
+        assertThat(poll(next, 1)).containsExactly(7);
+        ok(http.delete(failed));
+        ok(http.delete(next));
+    }
+
+    @Test
     void aConsumerThatWasMovedLeavesItsGroupThere() throws Exception {
         http.createTopic("moved", 1);
         http.produceNumbers("moved", 0, 6);

@@ -134,7 +134,7 @@ final class ConsumerFetcher implements PartitionReader {
                 unpacking.forEach(record -> records.add(converter.read(record)));
             } finally { // A record that cannot be delivered blocks only its own partition.
                 if (unpacking.nextOffset() != offset) {
-                    positions.move(place, unpacking.nextOffset());
+                    positions.deliver(place, offset, unpacking.nextOffset());
                     moves.add(new PositionAdvance(place, offset, unpacking.nextOffset()));
                 }
             }

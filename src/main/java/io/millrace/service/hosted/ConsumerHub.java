@@ -283,11 +283,18 @@ public final class ConsumerHub {
     }
 
     public Future<Void> unsubscribe(HostedConsumer consumer) {
+        consumer.confirmResponse();
         return consumer.unsubscribe().onSuccess(done -> publish(consumer));
     }
 
     /** Closes a consumer, which leaves its group. */
     public Future<Void> remove(HostedConsumer consumer) {
+        consumer.confirmResponse();
+        return drop(consumer);
+    }
+
+    /** The client of an idle consumer may have failed before it processed the last response. */
+    private Future<Void> drop(HostedConsumer consumer) {
         consumers.remove(Key.of(consumer), consumer);
         snapshots.forget(consumer.identity.groupId(), consumer.name());
         consumer.closed = true;
@@ -303,7 +310,7 @@ public final class ConsumerHub {
             if (idle) {
                 log.info("Closed idle consumer '{}' of group '{}'", consumer.name(), consumer.identity.groupId());
             }
-            (idle ? remove(consumer) : consumer.maintain(nowMs))
+            (idle ? drop(consumer) : consumer.maintain(nowMs))
                     .onFailure(failure -> onHeartbeatFailure(consumer, failure));
             if (consumer.isSnapshotStale()) {
                 publish(consumer);

@@ -70,6 +70,9 @@ public abstract class HostedConsumer {
 
     protected abstract Future<Void> subscribe(List<String> topics, Optional<String> pattern);
 
+    /** Records that the client has processed the last response, because it ends its subscription itself. */
+    protected void confirmResponse() {}
+
     /** Leaves the group, and drops the subscription or the manual assignment. */
     protected abstract Future<Void> unsubscribe();
 

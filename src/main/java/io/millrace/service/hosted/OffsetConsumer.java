@@ -168,6 +168,11 @@ public final class OffsetConsumer extends HostedConsumer {
     }
 
     @Override
+    protected void confirmResponse() {
+        positions.confirmResponse();
+    }
+
+    @Override
     protected Future<Void> unsubscribe() {
         manualAssignment.assign(Set.of());
         return positions.maybeAutoCommit().eventually(membership::leave).eventually(() -> {
@@ -228,7 +233,10 @@ public final class OffsetConsumer extends HostedConsumer {
                 namedTopics(),
                 requestId,
                 clock,
-                () -> positions.maybeAutoCommit().transform(committed -> pollOn(maxBytes, clock)),
+                () -> {
+                    positions.confirmResponse();
+                    return positions.maybeAutoCommit().transform(committed -> pollOn(maxBytes, clock));
+                },
                 found -> reads.undo());
     }
 
@@ -279,6 +287,7 @@ public final class OffsetConsumer extends HostedConsumer {
 
     /** Commits all positions, and returns them. */
     public Future<List<Offset>> commitPositions() {
+        positions.confirmResponse();
         List<Offset> offsets = positions.offsetsToCommit().stream()
                 .map(each -> new Offset(each.partition(), each.offset(), ""))
                 .toList();

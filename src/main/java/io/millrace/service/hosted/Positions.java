@@ -3,6 +3,7 @@ package io.millrace.service.hosted;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,10 @@ public final class Positions {
     private final GroupService groups;
     private final InitialOffsets initialOffsets;
     private final Map<TopicIdPartition, Long> next = new LinkedHashMap<>();
+
+    /** The positions before the last response. Only the client's next request shows that it has processed that response. */
+    private final Map<TopicIdPartition, Long> beforeResponse = new HashMap<>();
+
     private boolean uncommitted;
 
     Positions(
@@ -50,6 +55,7 @@ public final class Positions {
     /** Drops the positions of partitions that are no longer assigned. */
     void retain(Set<TopicIdPartition> assigned) {
         next.keySet().retainAll(assigned);
+        beforeResponse.keySet().retainAll(assigned);
         initialOffsets.retain(assigned);
     }
 
@@ -58,6 +64,7 @@ public final class Positions {
      */
     public void forget(TopicIdPartition place) {
         next.remove(place);
+        beforeResponse.remove(place);
         initialOffsets.markOutOfRange(place);
     }
 
@@ -67,8 +74,22 @@ public final class Positions {
         return position != null && position == offset;
     }
 
-    /** Sets the position after a delivery or a seek. */
+    /** Moves the position past the records of a response. They are not committed until {@link #confirmResponse}. */
+    public void deliver(TopicIdPartition place, long fromOffset, long nextOffset) {
+        long first = beforeResponse.getOrDefault(place, fromOffset);
+        move(place, nextOffset);
+        beforeResponse.put(place, first);
+    }
+
+    /** Records that the client has processed the last response. */
+    void confirmResponse() {
+        uncommitted |= !beforeResponse.isEmpty();
+        beforeResponse.clear();
+    }
+
+    /** Sets the position after a seek. */
     public void move(TopicIdPartition place, long offset) {
+        beforeResponse.remove(place);
         next.put(place, offset);
         initialOffsets.markPositioned(place);
         uncommitted = true;
@@ -117,6 +138,7 @@ public final class Positions {
     List<OffsetCommit.PartitionOffset> offsetsToCommit() {
         Map<TopicIdPartition, Long> all = new LinkedHashMap<>(initialOffsets.endOffsets());
         all.putAll(next);
+        all.putAll(beforeResponse);
         return all.entrySet().stream()
                 .map(entry -> toCommit(entry.getKey(), entry.getValue(), ""))
                 .toList();
@@ -143,6 +165,12 @@ public final class Positions {
         if (what.isEmpty()) {
             return Future.succeededFuture();
         }
+        what.forEach(each -> beforeResponse.replace(
+                new TopicIdPartition(
+                        each.topicId(),
+                        each.partition().topic(),
+                        each.partition().partition()),
+                each.offset()));
         boolean member = membership.joined();
         OffsetCommit command = new OffsetCommit(
                 groupId,
