@@ -152,7 +152,6 @@ public final class CorruptionTracker {
     public void checkFiles() throws IOException {
         state.failIfClosed();
         fileCheckRequested = false;
-        LogSegment active = state.segments().active();
         for (LogSegment segment : state.segments().list()) {
             Optional<String> fault = fileError(segment.records());
             if (fault.isEmpty() && state.manifest().hasShortIndexFile(segment)) {
@@ -167,9 +166,7 @@ public final class CorruptionTracker {
                 }
                 return; // Later segments are truncated with it.
             }
-            if (segment != active) {
-                segment.expireVerification(state.nowMs());
-            }
+            segment.expireVerification(state.nowMs());
         }
     }
 
