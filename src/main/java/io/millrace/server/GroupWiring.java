@@ -25,6 +25,7 @@ import io.millrace.coordinator.group.service.ImageStreamsSettings;
 import io.millrace.coordinator.group.service.ImageTopicCatalog;
 import io.millrace.coordinator.group.service.LagReader;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.group.service.RetainedOffsets;
 import io.millrace.coordinator.group.service.ShareStateEffects;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
@@ -34,6 +35,7 @@ import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
 import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.ShardHosts;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.RestoreHold;
@@ -45,6 +47,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Wires the group coordinator of a broker. Used only during broker startup. */
 final class GroupWiring {
@@ -65,13 +68,14 @@ final class GroupWiring {
         this.config = config.groups();
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
+        Supplier<ClusterImage> image = () -> broker.resources().store().state().image();
+        RetainedOffsets retained = new RetainedOffsets(config, image, heap.account(HeapUse.GROUPS));
         GroupSettings settings = settings(
                 this.config,
                 config.shares().maxSize(),
                 config.streamsGroupMaxSize(),
-                (expiresMs, nowMs) -> RestoreHold.of(
-                                broker.resources().store().state().image())
-                        .keepsOffset(expiresMs, nowMs));
+                (group, topic, expiresMs, nowMs) -> RestoreHold.of(image.get()).keepsOffset(expiresMs, nowMs)
+                        || retained.keeps(group, topic, expiresMs, nowMs));
         ShareTimings shareTimings = extensions.find(ShareTimings.class).orElseGet(() -> defaultShareTimings(config));
         ShareStateLifecycle shareStates =
                 extensions.find(ShareStateLifecycle.class).orElse(ShareStateLifecycle.UNSUPPORTED);

@@ -170,7 +170,7 @@ final class GroupKeys {
                         "10080",
                         atLeast(1),
                         "The retention time for the committed offsets of an empty group, and for those of topics that"
-                                + " a group no longer subscribes to."),
+                                + " a group no longer subscribes to. If it is not set, the retention time of the topic is added."),
                 broker(
                         "offsets.retention.check.interval.ms",
                         LONG,

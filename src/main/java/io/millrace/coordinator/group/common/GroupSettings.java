@@ -53,11 +53,11 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
      * @param metadataMaxBytes {@code offset.metadata.max.bytes}
      * @param retentionMs {@code offsets.retention.minutes}
      * @param retentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
-     * @param held the expired offsets that are kept anyway, because they were restored from a backup
+     * @param held the expired offsets that are kept anyway, because their records are retained or they were restored from a backup
      */
     public record Offsets(int metadataMaxBytes, long retentionMs, long retentionCheckIntervalMs, Hold held) {
         public Offsets(int metadataMaxBytes, long retentionMs, long retentionCheckIntervalMs) {
-            this(metadataMaxBytes, retentionMs, retentionCheckIntervalMs, (expiresMs, nowMs) -> false);
+            this(metadataMaxBytes, retentionMs, retentionCheckIntervalMs, (_, _, _, _) -> false);
         }
 
         public static final Offsets DEFAULTS = new Offsets(4_096, 604_800_000L, 600_000L);
@@ -66,7 +66,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     /** Decides whether an offset that has expired is kept. */
     @FunctionalInterface
     public interface Hold {
-        boolean keeps(long expiresMs, long nowMs);
+        boolean keeps(String groupId, String topic, long expiresMs, long nowMs);
     }
 
     /** Kafka's defaults. */

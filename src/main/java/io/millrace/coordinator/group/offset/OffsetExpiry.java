@@ -112,8 +112,8 @@ public final class OffsetExpiry {
                     long expiresMs = offsets.hasPending(groupId, partition) ? NEVER : expiresMs(group, committed);
                     if (expiresMs > decisionBuilder.nowMs()) {
                         nextMs[0] = Math.min(nextMs[0], expiresMs);
-                    } else if (settings.held().keeps(expiresMs, decisionBuilder.nowMs())) {
-                        nextMs[0] = Math.min(nextMs[0], checkStartMs + 1); // An operator can end the hold at any time.
+                    } else if (settings.held().keeps(groupId, partition.topic(), expiresMs, decisionBuilder.nowMs())) {
+                        nextMs[0] = Math.min(nextMs[0], checkStartMs + 1); // A hold can end at any time.
                     } else {
                         expired.add(partition);
                     }
