@@ -55,6 +55,7 @@ public final class StartupConfig {
         if (request.listen().isPresent()) {
             SecureListenerSetup listen = SecureListenerSetup.of(request.listen().get());
             listen.loopbackWarning().ifPresent(process.warnings());
+            sources.derive("listeners", listen.listener(), "--listen"); // Other configs can refer to it.
             listen.prepare(sources.load(), SystemClock.INSTANCE)
                     .forEach((name, value) -> sources.derive(name, value, "--listen"));
         }

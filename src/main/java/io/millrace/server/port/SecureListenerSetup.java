@@ -97,9 +97,14 @@ public record SecureListenerSetup(String host, int port) {
         if (config.isAuthorizerUnset()) {
             settings.put("authorizer.class.name", AccessKeys.STANDARD_AUTHORIZER);
         }
-        settings.put("listeners", NAME + "://" + host + ":" + port);
+        settings.put("listeners", listener());
         settings.put("security.secrets.dir", secrets.directory().toString());
         return settings;
+    }
+
+    /** Returns the value of {@code listeners}. */
+    public String listener() {
+        return NAME + "://" + host + ":" + port;
     }
 
     private static Set<String> given(BrokerConfig config) {

@@ -37,6 +37,20 @@ class ContainerConfigTest {
     }
 
     @Test
+    void listenAcceptsAnAdvertisedAddressForItsListener() {
+        Map<String, String> settings = Map.of(
+                "advertised.listeners",
+                "SASL_SSL://broker.example:9092",
+                "log.dirs",
+                container.root.resolve("data").toString());
+
+        BrokerConfig config =
+                container.load(new StartRequest(Optional.empty(), settings, Optional.of("127.0.0.1"), false, false));
+
+        assertThat(config.advertisedListeners()).extracting(Listener::host).containsExactly("broker.example");
+    }
+
+    @Test
     void keepsMillracesDefaultsWithOnlyClientVariablesAndServiceLinks() {
         container.with("""
       KAFKA_BOOTSTRAP_SERVERS=kafka:9092 KAFKA_SASL_USERNAME=ann KAFKA_PORT=tcp://10.0.0.1:9092
