@@ -49,6 +49,9 @@ final class CronRanges {
             if (first < 0 || last < 0) {
                 return Optional.empty();
             }
+            if (open && parts.group(2) == null) {
+                first = min + (first - min) % period; // A step from Sunday starts the week, also as 7/2.
+            }
             int end = last < first ? last + period : last;
             int step = parts.group(3) == null ? 1 : Integer.parseInt(parts.group(3));
             BitSet values = new BitSet();

@@ -139,7 +139,7 @@ class CronMatcherTest {
         int end = last < first ? last + period : last;
         return switch (random.nextInt(7)) {
             case 0 -> values("*/" + step, min, max, step, min, period);
-            case 1 -> values(from + "/" + step, first, max, step, min, period);
+            case 1 -> values(from + "/" + step, min + (first - min) % period, max, step, min, period);
             case 2 -> values(range, first, end, 1, min, period);
             case 3 -> values(range + "/" + step, first, end, step, min, period);
             case 4 ->
