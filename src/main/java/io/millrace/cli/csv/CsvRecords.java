@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /** Converts the rows of CSV input to the parts of records, one row at a time. Not thread-safe. */
 public final class CsvRecords {
@@ -95,9 +96,13 @@ public final class CsvRecords {
         return rows.blankRows();
     }
 
-    /** Returns the next record. Fails the command if the row is invalid. */
-    public Optional<CsvRecord> next() throws IOException {
-        return rows.next().map(this::record);
+    /** Returns the next record that starts on a selected line. Fails the command if its row is invalid. */
+    public Optional<CsvRecord> next(LongPredicate isSelected) throws IOException {
+        Optional<Row> row = rows.next();
+        while (row.isPresent() && !isSelected.test(row.get().line())) {
+            row = rows.next();
+        }
+        return row.map(this::record);
     }
 
     private CsvRecord record(Row row) {

@@ -99,13 +99,11 @@ final class CsvProduction {
             if (!needsStrings) {
                 records.omitStrings();
             }
-            for (var row = records.next(); row.isPresent(); row = records.next()) {
-                if (isSelected.test(row.get().line())) {
-                    ProducerRecord<byte[], byte[]> record = record(row.get());
-                    retention.check(record, InputPlace.line(row.get().line()));
-                    action.accept(row.get(), record);
-                    rows++;
-                }
+            for (var row = records.next(isSelected); row.isPresent(); row = records.next(isSelected)) {
+                ProducerRecord<byte[], byte[]> record = record(row.get());
+                retention.check(record, InputPlace.line(row.get().line()));
+                action.accept(row.get(), record);
+                rows++;
             }
             blankRows = records.blankRows();
         } catch (UnreadableTextException e) {

@@ -90,7 +90,7 @@ class CsvFuzzTest extends FuzzTarget {
                     examples.get(Math.floorMod(input[0], examples.size())).options(),
                     new CsvRecords.Target(PARTITIONS, SchemaColumns.NONE, Optional.of("NULL")));
             List<CsvRecord> all = new ArrayList<>();
-            for (Optional<CsvRecord> next = records.next(); next.isPresent(); next = records.next()) {
+            for (Optional<CsvRecord> next = records.next(_ -> true); next.isPresent(); next = records.next(_ -> true)) {
                 all.add(next.get());
             }
             return Optional.of(all);

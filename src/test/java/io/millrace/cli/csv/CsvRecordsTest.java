@@ -31,7 +31,7 @@ class CsvRecordsTest {
                 options,
                 new CsvRecords.Target(3, SchemaColumns.NONE, Optional.of("NULL")));
         List<CsvRecord> all = new ArrayList<>();
-        for (var next = records.next(); next.isPresent(); next = records.next()) {
+        for (var next = records.next(_ -> true); next.isPresent(); next = records.next(_ -> true)) {
             all.add(next.get());
         }
         return all;

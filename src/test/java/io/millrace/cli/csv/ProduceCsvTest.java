@@ -103,6 +103,21 @@ class ProduceCsvTest {
     }
 
     @Test
+    void continuesBehindAnInvalidRow() {
+        node().http().createTopic("skipping", 1);
+        String input = "a,b\n1,\"x\ny\"\n2\n3,\"p\nq\"\n";
+        assertThat(run(input, "produce skipping --csv")).isEqualTo(ExitCode.FAILED);
+        assertThat(last.err()).contains("Line 4", "Produced 1 record");
+
+        assertThat(run(input, "produce skipping --csv --lines 5-"))
+                .as(last.err())
+                .isZero();
+
+        assertThat(consume("skipping"))
+                .containsExactly("{\"a\":\"1\",\"b\":\"x\\ny\"}", "{\"a\":\"3\",\"b\":\"p\\nq\"}");
+    }
+
+    @Test
     void listsTheRowsThatTheBrokerRejected() {
         node().http().createTopic("large", 2);
 
