@@ -287,6 +287,69 @@ class QueueWorkerIT {
     }
 
     @Test
+    @Tag("linux")
+    void stopsAndCompletesNoJobIfItsOutputCannotBeWritten() throws Exception {
+        create("full", new byte[1]);
+
+        try (ChildProcess worker =
+                work(List.of("sh", "-c", "exec \"$@\" >/dev/full", "sh"), "full", "echo result", "--", "./full.sh")) {
+            assertThat(worker.awaitExit(Await.PATIENCE)).as(worker.story()).isEqualTo(1);
+
+            assertThat(worker.stderr()).contains("could not write its output", "standard output cannot be written");
+            assertThat(counts("full").getMap()).containsEntry("done", 0).containsEntry("locked", 0);
+        }
+    }
+
+    @Test
+    @Tag("linux")
+    void completesAJobOnlyWhenItsOutputHasBeenRead() throws Exception {
+        create("piped", new byte[1]);
+        String reader =
+                "mkfifo piped.fifo; { until [ -e piped.go ]; do sleep 0.1; done; wc -c >piped.tmp; mv piped.tmp piped.bytes; } <piped.fifo &"
+                        + " exec \"$@\" >piped.fifo";
+
+        // The output exceeds the worker's pipe, and the rest fits into the job's.
+        try (ChildProcess worker = work(
+                List.of("sh", "-c", reader, "sh"),
+                "piped",
+                "head -c 100000 /dev/zero; { sleep 2; touch piped.ended; } >/dev/null 2>&1 &",
+                "--",
+                "./piped.sh")) {
+            awaitFile("piped.ended");
+            assertThat(counts("piped").getMap()).containsEntry("done", 0).containsEntry("locked", 1);
+
+            Files.createFile(dir.resolve("piped.go"));
+
+            Await.until("the job is done", () -> counts("piped").getInteger("done") == 1);
+            assertThat(worker.terminate(Await.PATIENCE)).isZero();
+            awaitFile("piped.bytes");
+            assertThat(dir.resolve("piped.bytes")).hasContent("100000");
+        }
+    }
+
+    @Test
+    @Tag("linux")
+    void onOtherPlatformsAJobThatCtrlCHasReachedKeepsItsAttempt() throws Exception {
+        create("portable", new byte[1]);
+        List<String> launcher = List.of("env", "--default-signal", "JAVA_TOOL_OPTIONS=-Dos.arch=other", "setsid");
+
+        try (ChildProcess worker = work(
+                launcher,
+                "portable",
+                "trap 'exit 0' INT; touch portable.begun; while sleep 0.1; do :; done",
+                "--",
+                "./portable.sh")) {
+            awaitFile("portable.begun");
+
+            signal(Deployment.INT_TO_GROUP, ProcessHandle.of(worker.pid()).orElseThrow());
+
+            assertThat(worker.awaitExit(Await.PATIENCE)).as(worker.story()).isZero();
+            assertThat(counts("portable").getMap()).containsEntry("done", 0).containsEntry("locked", 0);
+            assertThat(receive("portable").getInteger("delivery_count")).isEqualTo(1);
+        }
+    }
+
+    @Test
     void aRecreatedQueueHasAnotherTopicId() {
         create("again", new byte[1]);
         String first = receive("again").getString("topic_id");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +28,18 @@ final class JobProcess {
     private static final Logger log = LoggerFactory.getLogger(JobProcess.class);
     private static final int MAX_LINE_BYTES = 8_192;
 
+    /** A read of a whole pipe does not end inside a line that the command has written at once. */
+    private static final int PIPE_BYTES = 64 << 10;
+
     /** A process that the command has left in the background can keep its output open. */
     private static final long OUTPUT_WAIT_MS = 1_000;
 
     private final ProcessTree processes;
     private final ErrorExcerpt errors = new ErrorExcerpt();
-    private final List<Thread> readers;
+    private final Thread outputReader;
+    private final Thread errorReader;
+    private volatile boolean isWritingOutput;
+    private volatile boolean hasLostOutput;
 
     /** @param ownsOutput whether the command's standard output goes to the worker's, instead of to its standard error */
     JobProcess(ProcessTree processes, byte[] input, Console console, boolean ownsOutput) {
@@ -41,9 +48,8 @@ final class JobProcess {
         Runnable output = ownsOutput
                 ? () -> copy(processes.output(), console)
                 : () -> relay(processes.output(), console, chunk -> {});
-        readers = List.of(
-                start("job-output", output),
-                start("job-errors", () -> relay(processes.errors(), console, errors::add)));
+        outputReader = start("job-output", output);
+        errorReader = start("job-errors", () -> relay(processes.errors(), console, errors::add));
     }
 
     private static Thread start(String name, Runnable task) {
@@ -62,12 +68,15 @@ final class JobProcess {
     }
 
     /** The command does not inherit the worker's output, because it would fail once the terminal or the pipeline's reader has gone. */
-    private static void copy(InputStream output, Console console) {
-        byte[] buffer = new byte[MAX_LINE_BYTES];
+    private void copy(InputStream output, Console console) {
+        byte[] buffer = new byte[PIPE_BYTES];
         try (output) {
             for (int count = output.read(buffer); count >= 0; count = output.read(buffer)) {
+                isWritingOutput = true;
                 console.records().write(buffer, 0, count);
                 console.flush();
+                hasLostOutput = console.records().checkError();
+                isWritingOutput = false;
             }
         } catch (IOException closed) {
             log.debug("The output of the command was closed", closed);
@@ -113,9 +122,19 @@ final class JobProcess {
     /** Waits for the rest of the output, and returns an excerpt of the error output. Call it after the exit. */
     String drain() throws InterruptedException {
         long deadlineMs = SystemClock.INSTANCE.monotonicMs() + OUTPUT_WAIT_MS;
-        for (Thread reader : readers) {
+        for (Thread reader : List.of(outputReader, errorReader)) {
             reader.join(Math.max(1, deadlineMs - SystemClock.INSTANCE.monotonicMs()));
         }
         return errors.text();
+    }
+
+    /** Waits up to this time for the output to end. Returns whether it is held up by a slow reader of the worker's output. */
+    boolean isOutputDelayed(long timeoutMs) throws InterruptedException {
+        boolean wasWriting = isWritingOutput;
+        return !outputReader.join(Duration.ofMillis(timeoutMs)) && (wasWriting || isWritingOutput);
+    }
+
+    boolean hasLostOutput() {
+        return hasLostOutput;
     }
 }

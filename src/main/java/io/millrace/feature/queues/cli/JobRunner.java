@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.cli;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.SystemClock;
 import io.millrace.common.text.Amounts;
@@ -94,7 +95,7 @@ record JobRunner(
     private JobOutcome outcome(HeldJob job, ProcessTree processes, JobProcess process, ExitStatus exit)
             throws InterruptedException {
         boolean allSignaled = processes.wasSignaledWithWorker();
-        if ((allSignaled || exit.isFromStopSignal()) && stop.await(SIGNAL_DELAY_MS)) {
+        if ((allSignaled || exit.isFromStopSignal()) && stop.awaitSignal(SIGNAL_DELAY_MS)) {
             if (!allSignaled) {
                 processes.terminate();
             }
@@ -103,6 +104,18 @@ record JobRunner(
             return new JobOutcome.Interrupted();
         }
         String errors = process.drain();
+        while (process.isOutputDelayed(CHECK_MS)) {
+            if (stop.isOverdue()) {
+                return new JobOutcome.Interrupted();
+            }
+            job.extendIfDue();
+        }
+        // Ctrl-C also ends the other commands of a pipeline, which is no reason to repeat a job.
+        if (process.hasLostOutput() && !stop.awaitSignal(SIGNAL_DELAY_MS)) {
+            stop.onFailure(CommandFailure.failed("Stopped, because standard output cannot be written."
+                    + " Check the disk, or the command that reads the pipe."));
+            return failure(exit.describe() + ", but the worker could not write its output", errors);
+        }
         return exit.isSuccess() ? new JobOutcome.Done() : failure(exit.describe(), errors);
     }
 

@@ -97,7 +97,7 @@ final class QueueWorkCommand implements Callable<Integer> {
         JobRunner runner = new JobRunner(Spawner.forThisProcess(), command, timeout, stop, console, !json.enabled());
         Worker worker = new Worker(console, json, connection, runner, stop);
         CountDownLatch ended = new CountDownLatch(1);
-        Thread hook = new Thread(() -> stopOnSignal(worker, stop, ended), "stop");
+        Thread hook = new Thread(() -> stopOnSignal(stop, ended), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             worker.run(queue, concurrency);
@@ -118,11 +118,11 @@ final class QueueWorkCommand implements Callable<Integer> {
     }
 
     /** After a signal, the JVM would exit with 143 or 130 although the worker has stopped cleanly. */
-    private void stopOnSignal(Worker worker, StopRequest stop, CountDownLatch ended) {
+    private void stopOnSignal(StopRequest stop, CountDownLatch ended) {
         if (ended.getCount() == 0) {
             return;
         }
-        stop.request();
+        stop.onSignal();
         console.printErr("Stopping after the running jobs.");
         try {
             ended.await();
@@ -130,8 +130,7 @@ final class QueueWorkCommand implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return;
         }
-        console.flush();
-        worker.failure().ifPresent(failure -> console.printErr("millrace: " + failure.getMessage()));
-        Runtime.getRuntime().halt(worker.failure().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+        stop.failure().ifPresent(failure -> console.printErr("millrace: " + failure.getMessage()));
+        Runtime.getRuntime().halt(stop.failure().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
     }
 }

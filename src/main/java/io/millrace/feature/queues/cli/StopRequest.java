@@ -2,32 +2,52 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.common.SystemClock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** Whether a worker is to stop. It then starts no more jobs, and gives the running ones the stop timeout. Thread-safe. */
+/** Whether a worker is to stop, and why. It then starts no more jobs, and gives the running ones the stop timeout. Thread-safe. */
 final class StopRequest {
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final Duration timeout;
-    private final CountDownLatch requested = new CountDownLatch(1);
-    private final AtomicLong requestedAtMs = new AtomicLong(Long.MAX_VALUE);
+    private final CountDownLatch signaled = new CountDownLatch(1);
+    private final AtomicLong requestedAtMs = new AtomicLong(NEVER);
+    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
     StopRequest(Duration timeout) {
         this.timeout = timeout;
     }
 
-    void request() {
+    void onSignal() {
+        request();
+        signaled.countDown();
+    }
+
+    void onFailure(RuntimeException cause) {
+        failure.compareAndSet(null, cause);
+        request();
+    }
+
+    private void request() {
         requestedAtMs.accumulateAndGet(SystemClock.INSTANCE.monotonicMs(), Math::min);
-        requested.countDown();
     }
 
     boolean isRequested() {
-        return requested.getCount() == 0;
+        return requestedAtMs.get() != NEVER;
     }
 
-    /** Returns whether the stop is requested within this time. */
-    boolean await(long timeoutMs) throws InterruptedException {
-        return requested.await(timeoutMs, TimeUnit.MILLISECONDS);
+    /** Returns the first failure. */
+    Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure.get());
+    }
+
+    /** Returns whether a signal has arrived by the end of this time. */
+    boolean awaitSignal(long timeoutMs) throws InterruptedException {
+        return signaled.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     boolean isOverdue() {

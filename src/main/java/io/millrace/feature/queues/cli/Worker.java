@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,6 @@ final class Worker {
     private final WorkerConnection connection;
     private final JobRunner runner;
     private final StopRequest stop;
-
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
     /** The running jobs by {@link HeldJob#identity}. */
     private final Map<String, HeldJob> running = new ConcurrentHashMap<>();
@@ -54,7 +51,7 @@ final class Worker {
         guarded(() -> {
             Optional<String> found = connection.findPath(queue);
             while (found.isEmpty()) {
-                if (stop.await(RETRY_MS)) {
+                if (stop.awaitSignal(RETRY_MS)) {
                     return;
                 }
                 found = connection.findPath(queue);
@@ -69,20 +66,11 @@ final class Worker {
                 thread.join();
             }
         });
-        failure().ifPresent(cause -> {
+        stop.failure().ifPresent(cause -> {
             throw cause instanceof WorkerConnection.Rejected
                     ? CommandFailure.failed(String.valueOf(cause.getMessage()), cause)
                     : cause;
         });
-    }
-
-    Optional<RuntimeException> failure() {
-        return Optional.ofNullable(failure.get());
-    }
-
-    private void fail(RuntimeException cause) {
-        failure.compareAndSet(null, cause);
-        stop.request();
     }
 
     @FunctionalInterface
@@ -95,12 +83,12 @@ final class Worker {
         try {
             task.run();
         } catch (InterruptedException interrupted) {
-            stop.request();
+            stop.onSignal();
             Thread.currentThread().interrupt();
         } catch (RuntimeException cause) {
-            fail(cause);
+            stop.onFailure(cause);
         } catch (OutOfMemoryError full) {
-            fail(CommandFailure.failed(
+            stop.onFailure(CommandFailure.failed(
                     "The jobs do not fit into the worker's heap. Lower --concurrency, or raise MILLRACE_HEAP.", full));
         }
     }
@@ -139,7 +127,7 @@ final class Worker {
         try {
             outcome = runner.run(job);
         } catch (IOException unstartable) {
-            fail(CommandFailure.failed(
+            stop.onFailure(CommandFailure.failed(
                     "Stopped, because the command cannot be started: " + unstartable.getMessage() + ".", unstartable));
             outcome = new JobOutcome.Interrupted();
         } finally {

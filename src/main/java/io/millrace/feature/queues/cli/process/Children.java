@@ -35,10 +35,6 @@ final class Children {
     private final Map<Integer, CompletableFuture<ExitStatus>> exits = new HashMap<>();
     private final Semaphore started = new Semaphore(0);
 
-    /** A child, which leads the process group with its ID. */
-    record Child(
-            int pid, OutputStream input, InputStream output, InputStream errors, CompletableFuture<ExitStatus> exit) {}
-
     Children(Libc libc) {
         this.libc = libc;
         if (!libc.adoptOrphans()) {
@@ -47,6 +43,7 @@ final class Children {
         Thread.ofPlatform().name("reaper").daemon().start(this::reap);
     }
 
+    /** The child leads the process group with its ID. */
     synchronized Child start(List<byte[]> command, List<byte[]> environment) throws IOException {
         List<Libc.Pipe> pipes = new ArrayList<>();
         Deque<Closeable> unused = new ArrayDeque<>();

@@ -27,6 +27,11 @@ public record ExitStatus(int code, int signal) {
         return code == 0 && signal == 0;
     }
 
+    /** {@link Process} reports a signal only in the way of a shell. */
+    boolean isFromSignal() {
+        return signal != 0 || code > SIGNAL_CODE_OFFSET;
+    }
+
     /** Returns whether the process, or the last command of a script, was ended by a signal that also stops a worker. */
     public boolean isFromStopSignal() {
         return STOP_SIGNALS.contains(signal == 0 ? code - SIGNAL_CODE_OFFSET : signal);

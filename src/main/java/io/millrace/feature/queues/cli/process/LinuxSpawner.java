@@ -1,8 +1,6 @@
 package io.millrace.feature.queues.cli.process;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +17,6 @@ import java.util.stream.Stream;
  * does not reach it. Arguments and variables do not depend on a locale. Thread-safe.
  */
 final class LinuxSpawner implements Spawner {
-    static final String SHELL = "/bin/sh";
-
     private static final Path ENVIRONMENT = Path.of("/proc/self/environ");
 
     /** Maps each byte to one character and back. */
@@ -29,7 +24,7 @@ final class LinuxSpawner implements Spawner {
 
     private final Libc libc = new Libc();
     private final Children children = new Children(libc);
-    private final Watchdog watchdog = new Watchdog(children);
+    private final Watchdog watchdog = new Watchdog(command -> children.start(encode(command.stream()), List.of()));
 
     static boolean isSupported() {
         return "Linux".equals(System.getProperty("os.name"))
@@ -45,7 +40,8 @@ final class LinuxSpawner implements Spawner {
             return new Group(children.start(encode(command.stream()), environment), deaths);
         } catch (Libc.UnknownFormatException script) {
             // As with execvp, a script without an interpreter line is a shell script.
-            Stream<String> viaShell = Stream.concat(Stream.of(SHELL, "-c", "exec \"$0\" \"$@\""), command.stream());
+            Stream<String> viaShell =
+                    Stream.concat(Stream.of(Watchdog.SHELL, "-c", "exec \"$0\" \"$@\""), command.stream());
             return new Group(children.start(encode(viaShell), environment), deaths);
         }
     }
@@ -69,37 +65,15 @@ final class LinuxSpawner implements Spawner {
                 .toList();
     }
 
-    private final class Group implements ProcessTree {
-        private final Children.Child leader;
-        private final long deathsAtStart;
+    private final class Group extends ProcessTree {
+        private final Child leader;
 
         /** The descendants in other groups, as under {@code timeout}. They can no longer be found once their parent has ended. */
         private final Set<ProcessHandle> outside = new HashSet<>();
 
-        Group(Children.Child leader, long deathsAtStart) {
+        Group(Child leader, long deathsAtStart) {
+            super(leader, watchdog, -leader.pid(), deathsAtStart);
             this.leader = leader;
-            this.deathsAtStart = deathsAtStart;
-            watchdog.add(leader.pid());
-        }
-
-        @Override
-        public OutputStream input() {
-            return leader.input();
-        }
-
-        @Override
-        public InputStream output() {
-            return leader.output();
-        }
-
-        @Override
-        public InputStream errors() {
-            return leader.errors();
-        }
-
-        @Override
-        public CompletableFuture<ExitStatus> exit() {
-            return leader.exit();
         }
 
         @Override
@@ -129,16 +103,6 @@ final class LinuxSpawner implements Spawner {
         @Override
         public boolean isAlive() {
             return libc.signalGroup(leader.pid(), 0) || outside.stream().anyMatch(ProcessHandle::isAlive);
-        }
-
-        @Override
-        public boolean wasSignaledWithWorker() {
-            return watchdog.deaths() > deathsAtStart;
-        }
-
-        @Override
-        public void close() {
-            watchdog.remove(leader.pid());
         }
     }
 }

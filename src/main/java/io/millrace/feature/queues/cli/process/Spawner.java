@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Starts commands. Thread-safe. */
-@FunctionalInterface
 public interface Spawner {
     /**
      * Starts a command with the environment of this process.
@@ -17,6 +16,6 @@ public interface Spawner {
 
     /** On Linux, the result reaps every child of this process, so nothing else may start one. */
     static Spawner forThisProcess() {
-        return LinuxSpawner.isSupported() ? new LinuxSpawner() : PortableProcessTree::new;
+        return LinuxSpawner.isSupported() ? new LinuxSpawner() : new PortableSpawner();
     }
 }

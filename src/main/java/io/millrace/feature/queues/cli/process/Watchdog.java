@@ -7,54 +7,54 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shell in a session of its own, which has two purposes. If the worker is killed, it kills the process groups of the running jobs,
- * which would otherwise run on while they are delivered again. And its own death shows that a signal went to all of the worker's
- * processes, because a process that has been sent a fatal signal does not answer. Thread-safe.
+ * A shell that is started like a job, and has two purposes. If the worker is killed, it kills the running jobs, which would otherwise
+ * run on while they are delivered again. And its own death shows that a signal went to the jobs as well as to the worker, because a
+ * process that has been sent a fatal signal does not answer. Thread-safe.
  */
 final class Watchdog {
     private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
-    private static final String SCRIPT = "trap '' PIPE; while read -r line; do groups=$line; echo; done;"
-            + " for group in $groups; do kill -9 -$group; done";
+    static final String SHELL = "/bin/sh";
 
-    private final Children children;
-    private final Set<Integer> groups = new HashSet<>();
-    private Children.@Nullable Child shell;
+    private static final String SCRIPT = "trap '' PIPE; while read -r line; do targets=$line; echo; done;"
+            + " for target in $targets; do kill -9 $target; done";
+
+    private final Starter starter;
+    private final Set<Integer> targets = new HashSet<>();
+    private @Nullable Child shell;
     private long deaths;
 
-    Watchdog(Children children) {
-        this.children = children;
+    @FunctionalInterface
+    interface Starter {
+        Child start(List<String> command) throws IOException;
+    }
+
+    Watchdog(Starter starter) {
+        this.starter = starter;
         shell = start();
     }
 
-    private Children.@Nullable Child start() {
+    private @Nullable Child start() {
         try {
-            return children.start(
-                    Stream.of(LinuxSpawner.SHELL, "-c", SCRIPT, "millrace-watchdog")
-                            .map(word -> word.getBytes(StandardCharsets.US_ASCII))
-                            .toList(),
-                    List.of());
+            return starter.start(List.of(SHELL, "-c", SCRIPT, "millrace-watchdog"));
         } catch (IOException noShell) {
-            log.warn(
-                    "Cannot start {}, so jobs continue if the worker is killed: {}",
-                    LinuxSpawner.SHELL,
-                    noShell.getMessage());
+            log.warn("Cannot start {}, so jobs continue if the worker is killed: {}", SHELL, noShell.getMessage());
             return null;
         }
     }
 
-    synchronized void add(int group) {
-        groups.add(group);
+    /** @param target the ID of a process, or the negated ID of a process group */
+    synchronized void add(int target) {
+        targets.add(target);
         update();
     }
 
-    synchronized void remove(int group) {
-        groups.remove(group);
+    synchronized void remove(int target) {
+        targets.remove(target);
         update();
     }
 
@@ -66,21 +66,22 @@ final class Watchdog {
 
     private void update() {
         while (shell != null && !confirms(shell)) {
-            Children.Child dead = shell;
+            Child dead = shell;
             for (Closeable stream : List.of(dead.input(), dead.output(), dead.errors())) {
                 close(stream);
             }
             // A shell that has exited by itself would do so again.
-            boolean killed = dead.exit().join().signal() != 0;
+            boolean killed = dead.exit().join().isFromSignal();
             deaths += killed ? 1 : 0;
             shell = killed ? start() : null;
         }
     }
 
-    private boolean confirms(Children.Child running) {
-        String line = groups.stream().map(String::valueOf).collect(Collectors.joining(" ", "", "\n"));
+    private boolean confirms(Child running) {
+        String line = targets.stream().map(String::valueOf).collect(Collectors.joining(" ", "", "\n"));
         try {
             running.input().write(line.getBytes(StandardCharsets.US_ASCII));
+            running.input().flush();
             return running.output().read() >= 0;
         } catch (IOException ended) {
             log.debug("The watchdog has ended", ended);
