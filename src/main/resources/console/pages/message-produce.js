@@ -70,7 +70,7 @@ export function ProduceDialog({ topic, described, from, onDone, onClose }) {
     const rest = { headers: [...headers, ...timingHeaders(timing)].map((header) => ({ key: header.name, value: encoded(header) })), ...(partition !== '' && { partition: Number(partition) }) };
     try {
       const { offsets: [placed] } = await (isBySchema({ key, value })
-        ? postAs(SCHEMA_MEDIA_TYPE, path`/topics/${topic}`, bodyBySchema({ key, value, ...rest }))
+        ? postAs(SCHEMA_MEDIA_TYPE, path`/topics/${topic}?topic_schemas=true`, bodyBySchema({ key, value, ...rest }))
         : postAs(MEDIA_TYPE, path`/topics/${topic}`, { records: [{ key: encoded(key), value: encoded(value), ...rest }] }));
       if (placed.error_code) throw new Error(placed.message);
       toast(`${target ? 'Scheduled in' : 'Produced to'} partition ${placed.partition} at offset ${placed.offset}.`);

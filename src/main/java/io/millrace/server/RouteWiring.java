@@ -256,14 +256,7 @@ final class RouteWiring {
                         BuildVersion.text())
                 .addTo(routes);
         new ProduceResource(autoCreation, producer, codec, services.cluster(), memory).addTo(routes);
-        new AppProduceResource(
-                        autoCreation,
-                        producer,
-                        http.producerStates(),
-                        http.validation(),
-                        codec,
-                        services.cluster(),
-                        memory)
+        new AppProduceResource(autoCreation, producer, http.producerStates(), http.validation(), codec, memory)
                 .addTo(routes);
     }
 

@@ -37,13 +37,13 @@ import io.millrace.http.records.RequestIdentity;
 import io.millrace.http.spec.Param;
 import io.millrace.log.record.delay.DelayHeaders;
 import io.millrace.log.record.delay.InvalidHeaderException;
-import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -70,7 +70,6 @@ public final class AppProduceResource {
     private final RoutedProducers producerStates;
     private final BatchValidation validation;
     private final PayloadCodec codec;
-    private final ClusterView cluster;
     private final HttpMemory memory;
 
     public AppProduceResource(
@@ -79,14 +78,12 @@ public final class AppProduceResource {
             RoutedProducers producerStates,
             BatchValidation validation,
             PayloadCodec codec,
-            ClusterView cluster,
             HttpMemory memory) {
         this.topics = topics;
         this.producer = producer;
         this.producerStates = producerStates;
         this.validation = validation;
         this.codec = codec;
-        this.cluster = cluster;
         this.memory = memory;
     }
 
@@ -272,10 +269,10 @@ public final class AppProduceResource {
     private Future<List<IncomingRecord>> encode(
             ApiRequest request, TopicRegistration topic, List<IncomingRecord> records) {
         return encodes(request)
-                ? ProduceResource.encode(
-                                codec.visibleTo(request.permissions()),
-                                cluster.image(),
-                                topic,
+                ? codec.visibleTo(request.permissions())
+                        .encode(
+                                ProduceResource.schemaTopic(topic),
+                                Map.of(),
                                 EmbeddedFormat.AVRO,
                                 SchemaFields.NONE,
                                 records)

@@ -37,6 +37,7 @@ import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,10 @@ import org.slf4j.LoggerFactory;
 
 /** Produces records to a topic or one of its partitions. Thread-safe because it has no mutable state. */
 public final class ProduceResource {
+    private static final Param TOPIC_SCHEMAS = Param.flag(
+            "topic_schemas",
+            "Whether to encode with the subjects in the topic's key.schema.subject and value.schema.subject, and write no schema ID");
+
     private static final Logger log = LoggerFactory.getLogger(ProduceResource.class);
 
     private final TopicAutoCreation topics;
@@ -69,7 +74,7 @@ public final class ProduceResource {
     public void addTo(RouteTable.Builder routes) {
         UnaryOperator<RouteDeclaration> produces = route -> RecordShapes.acceptsRecords(route)
                 .query(Param.flag("async", "Whether to respond before the records are written"))
-                .query(ExpiryCheck.ALLOW_EXPIRED)
+                .query(ExpiryCheck.ALLOW_EXPIRED, TOPIC_SCHEMAS)
                 .produces(MediaTypes.KAFKA_V2)
                 .returns(ProduceReply.class)
                 .status(ProduceReply.PARTIAL_STATUS)
@@ -125,10 +130,10 @@ public final class ProduceResource {
                         () -> topics.findOrCreate(
                                         name, () -> request.permissions().requireCreation(name))
                                 .map(Problems::valueOf)
-                                .compose(topic -> encode(
-                                                codec.visibleTo(request.permissions()),
-                                                cluster.image(),
-                                                topic,
+                                .compose(topic -> codec.visibleTo(request.permissions())
+                                        .encode(
+                                                schemaTopic(topic),
+                                                subjectConfigs(request, topic),
                                                 format,
                                                 schemas,
                                                 addressedTo(topic, request, records))
@@ -178,17 +183,19 @@ public final class ProduceResource {
                         .toList();
     }
 
-    /** Serializes records. A scheduled record is read from its target, so it has the schemas of that topic. */
-    public static Future<EncodedRecords> encode(
-            PayloadCodec codec,
-            ClusterImage image,
-            TopicRegistration topic,
-            EmbeddedFormat format,
-            SchemaFields schemas,
-            List<IncomingRecord> records) {
-        TopicRegistration read =
-                image.topic(ScheduleSettings.targetOf(topic.overrides())).orElse(topic);
-        return codec.encode(read.name(), read.overrides(), format, schemas, records);
+    /** A scheduled record is read from its target, so its schemas belong to that topic's subjects. */
+    public static String schemaTopic(TopicRegistration topic) {
+        String target = ScheduleSettings.targetOf(topic.overrides());
+        return target.isEmpty() ? topic.name() : target;
+    }
+
+    /** The configs count only on request, because HTTP consumers decode only the records that have a schema ID. */
+    private Map<String, String> subjectConfigs(ApiRequest request, TopicRegistration topic) {
+        return cluster.image()
+                .topic(schemaTopic(topic))
+                .filter(read -> request.queryFlag(TOPIC_SCHEMAS.name()))
+                .map(TopicRegistration::overrides)
+                .orElse(Map.of());
     }
 
     /** Completes when the records are written, which can be after the reply. */

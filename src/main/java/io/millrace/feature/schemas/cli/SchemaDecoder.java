@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,7 @@ final class SchemaDecoder {
     private final Console console;
     private final Runnable onFailure;
     private final Map<SchemaTag, Optional<ParsedSchema>> schemaCache = new HashMap<>();
+    private final Map<List<String>, Optional<SchemaClient.Latest>> topicSchemas = new HashMap<>();
     private final Set<String> warned = new HashSet<>();
 
     SchemaDecoder(SchemaClient registry, Console console, Runnable onFailure) {
@@ -60,7 +62,7 @@ final class SchemaDecoder {
                         payload, header == null || header.value() == null ? null : ByteBuffer.wrap(header.value()))
                 .filter(each -> !(each.tag() instanceof SchemaTag.Id named) || named.id() > 0);
         if (framed.isEmpty()) {
-            return bytes;
+            return bytes == null ? null : withTopicSchema(bytes, record.topic(), what);
         }
         boolean mayBeNumber = WireFormat.mayBeNumber(payload, framed.get());
         Optional<ParsedSchema> schema = schemaCache.computeIfAbsent(framed.get().tag(), this::find);
@@ -88,6 +90,23 @@ final class SchemaDecoder {
                         + record.offset() + ", so it is printed unchanged. "
                         + json.error().message());
         return bytes;
+    }
+
+    /** A payload without a schema ID stays unchanged unless the topic's config names a schema that decodes it. */
+    private byte[] withTopicSchema(byte[] bytes, String topic, String what) {
+        return topicSchemas
+                .computeIfAbsent(
+                        List.of(topic, what),
+                        absent -> Optional.ofNullable(
+                                        registry.topicConfigs(topic).get(what + ".schema.subject"))
+                                .filter(subject -> !subject.isEmpty())
+                                .flatMap(registry::latest))
+                .map(latest -> latest.schema()
+                        .flatMap(schema -> schema.decode(
+                                WireFormat.unprefixed(new SchemaTag.Id(latest.id()), ByteBuffer.wrap(bytes)),
+                                JsonForm.PLAIN))
+                        .fold(SchemaDecoder::utf8, error -> bytes))
+                .orElse(bytes);
     }
 
     private static byte[] utf8(String text) {

@@ -385,14 +385,31 @@ class HttpDecodingTest {
         http.post("/admin/topics", """
                 {"topic_name": "plain", "partitions_count": 1, "configs": {"value.schema.subject": "plain-file"}}""");
 
-        http.postKafka("/topics/plain", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
-        http.post("/api/v1/topics/plain/records?encode=true", "{\"id\":8}");
+        http.postKafka("/topics/plain?topic_schemas=true", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
         command(0, "{\"id\":9}", "produce", "plain", "--encode");
         http.postKafka(
                 "/topics/plain", "protobuf", "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{\"id\":900}}]}");
 
         assertThat(matches(http.get("/topics/plain/search?order=oldest")))
                 .extracting(match -> match.getJsonObject("value").getString("text"))
-                .containsExactly("0807", "0808", "0809", "00" + HexFormat.of().toHexDigits(id) + "00088407");
+                .containsExactly("0807", "0809", "00" + HexFormat.of().toHexDigits(id) + "00088407");
+        assertThat(command(0, "", "consume", "plain", "--decode").out().lines())
+                .containsExactly("{\"id\":7}", "{\"id\":9}", "{\"id\":900}");
+    }
+
+    @Test
+    void aProgramReadsWhatItHasEncodedInATopicThatNamesItsSubject() {
+        register("named-value", "PROTOBUF", "syntax = \"proto3\"; message Order { int32 id = 1; }");
+        http.post("/admin/topics", """
+                {"topic_name": "named", "partitions_count": 1, "configs": {"value.schema.subject": "named-value"}}""");
+
+        http.postKafka("/topics/named", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
+        http.post("/api/v1/topics/named/records?encode=true", "{\"id\":8}");
+
+        assertThat(http.send("GET", "/topics/named/partitions/0/records?offset=0", "", "",
+                                "Accept",
+                                "application/vnd.kafka.protobuf.v2+json")
+                        .body())
+                .contains("\"value\":{\"id\":7}", "\"value\":{\"id\":8}");
     }
 }
