@@ -2,12 +2,14 @@ import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { useLoad } from '../lib/load.js';
 import { useReadOnly } from '../lib/live.js';
+import { Warnings } from './Consequences.js';
 import { Dialog } from './Dialog.js';
 import { Field } from './Field.js';
 import { Loading, Problem, Waiting } from './states.js';
 import { toast } from './Toasts.js';
 
 const SETTLE_MS = 250;
+const OUTGROWN = 'Nothing was deleted, because the records changed after the plan was shown.';
 
 /** The query of a dry run, or of the change that follows it. The broker rejects the change if it would affect other objects than the plan that is shown. */
 export const planned = (dryRun, shown) => ({ dry_run: dryRun, plan_id: shown?.plan_id });
@@ -30,10 +32,12 @@ function useSettled(text) {
  * @param worth whether a plan changes anything
  * @param confirm the name to type before an irreversible change, or a function of the plan that returns it; empty for none
  * @param done the success message
+ * @param grew for a deletion that cannot spare later records: `grew(shown, now)` compares the confirmed plan with a new one. If it is true, the dialog
+ *     shows the current plan, and the second confirmation includes later records, so that a busy topic can be deleted
  * @param inputs what `run` depends on; the plan is requested again when it changes
  */
 export function PlanDialog({
-  title, action, run, plan, worth = () => true, confirm = '', danger = false, done, onDone, onClose, inputs = [], ready = true, wide = false, children,
+  title, action, run, plan, worth = () => true, confirm = '', danger = false, done, onDone, onClose, inputs = [], ready = true, wide = false, grew, children,
 }) {
   const [typed, setTyped] = useState('');
   const [busy, setBusy] = useState(false);
@@ -41,7 +45,8 @@ export function PlanDialog({
   const readOnly = useReadOnly();
   const wanted = JSON.stringify(inputs);
   const settled = useSettled(wanted);
-  const load = useLoad(() => (ready ? run(true) : Promise.resolve(null)), [ready, settled]);
+  const [outgrown, setOutgrown] = useState(false);
+  const load = useLoad(() => (ready ? run(true) : Promise.resolve(null)), [ready, settled, outgrown]);
   const answered = ready && settled === wanted && !load.loading && !load.error && load.value && worth(load.value);
   const name = typeof confirm === 'string' ? confirm : load.value ? confirm(load.value) : '';
   const dangerous = danger || Boolean(name);
@@ -56,6 +61,13 @@ export function PlanDialog({
     setBusy(true);
     setFailure(null);
     try {
+      if (grew && !outgrown && grew(load.value, await run(true, load.value))) {
+        if (!open.current) throw new Error(OUTGROWN);
+        setOutgrown(true);
+        setTyped('');
+        setBusy(false);
+        return;
+      }
       const result = await run(false, load.value);
       toast(typeof done === 'function' ? done(result) : done);
       onDone?.(result);
@@ -78,6 +90,7 @@ export function PlanDialog({
     ${ready && load.error && html`<${Problem} error=${load.error} />`}
     ${ready && load.loading && !load.value && html`<${Loading} what="Loading the plan" />`}
     ${ready && !load.error && load.value && html`<div class="plan ${dangerous ? 'danger' : ''}" aria-live="polite">${plan(load.value)}</div>`}
+    ${outgrown && html`<${Warnings} warnings=${[`${OUTGROWN} This is the current plan. If you confirm it, records that arrive from now on are deleted too.`]} />`}
     ${name && html`<${Field} label=${html`To confirm, type <code>${name}</code>`} value=${typed} onInput=${setTyped} autofocus=${typeof confirm === 'string'} name="confirm" />`}
     ${failure && html`<${Problem} error=${failure} />`}
   <//>`;

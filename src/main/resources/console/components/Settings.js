@@ -6,7 +6,7 @@ import { usePhone } from '../lib/phone.js';
 import { useQuery } from '../lib/router.js';
 import { Losses, Use, Warnings } from './Consequences.js';
 import { Field } from './Field.js';
-import { PlanDialog } from './PlanDialog.js';
+import { PlanDialog, planned } from './PlanDialog.js';
 import { SearchBox } from './SearchBox.js';
 import { Table } from './Table.js';
 import { Badge, ChangeButton } from './parts.js';
@@ -26,7 +26,7 @@ const sourceName = (source) => SOURCES[source] ?? source;
  * All configs, searchable by name and documentation.
  *
  * @param own the source that `save` writes to; only values from this source can be reset
- * @param save `save({key: value or null}, dryRun)` sends the request
+ * @param save `save({key: value or null}, query)` sends the request
  * @param needs the permission required to change them
  * @param editable whether a config, by its name, can be changed at all
  */
@@ -77,7 +77,7 @@ function EditDialog({ config, of, own, save, onDone, onClose }) {
   const wanted = reset ? null : value;
   const unchanged = !reset && value === (config.value ?? '');
   const words = inWords(name, value);
-  return html`<${PlanDialog} title=${name} action="Save" inputs=${[wanted]} ready=${!unchanged} run=${(dryRun) => save({ [name]: wanted }, dryRun)}
+  return html`<${PlanDialog} title=${name} action="Save" inputs=${[wanted]} ready=${!unchanged} run=${(dryRun, shown) => save({ [name]: wanted }, planned(dryRun, shown))}
       done="Updated ${name} for ${of}." onDone=${onDone} onClose=${onClose}
       confirm=${(plan) => (plan.losses?.length ? of.split(' ').at(-1) : '')}
       plan=${(plan) => html`${plan.changes.map((change) => html`<p key=${change.name}>

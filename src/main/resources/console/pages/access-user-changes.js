@@ -39,7 +39,7 @@ export function PasswordDialog({ user, isCaller, onDone, onClose }) {
   const body = { ...given(password), keep_old: keepOld.trim() || undefined };
   const own = isCaller && { placeholder: '', required: true, hint: 'You must sign in again with the new password.' };
   return html`<${PlanDialog} title="Change password for ${user}" action="Change password" danger ready=${!isCaller || password !== ''} inputs=${body}
-      run=${(dryRun) => post(path`/admin/users/${user}/password`, body, { dry_run: dryRun })}
+      run=${(dryRun, shown) => post(path`/admin/users/${user}/password`, body, planned(dryRun, shown))}
       plan=${(plan) => html`<${PasswordPlan} plan=${plan} />`}
       done="Password for ${user} changed." onDone=${onDone} onClose=${onClose}>
     <${PasswordField} value=${password} onInput=${setPassword} autofocus ...${own} />

@@ -60,5 +60,5 @@ export default function BrokerPage({ params: { broker: id } }) {
 function BrokerSettings({ id }) {
   const configs = useLoad((signal) => get(path`/admin/brokers/${id}/configs`, {}, signal), [id]);
   return html`<${Loaded} from=${configs} what="Loading configuration">${({ configs: all }) => html`<${Settings} configs=${all} of="broker ${id}" own="DYNAMIC_BROKER" needs=${{ cluster: 'ALTER_CONFIGS' }} onDone=${configs.reload}
-    save=${(changes, dryRun) => patch(path`/admin/brokers/${id}/configs`, { configs: changes }, { dry_run: dryRun })} />`}<//>`;
+    save=${(changes, query) => patch(path`/admin/brokers/${id}/configs`, { configs: changes }, query)} />`}<//>`;
 }

@@ -4,7 +4,7 @@ import { path, post } from '../lib/api.js';
 import { count, plural } from '../lib/format.js';
 import { Link } from '../lib/router.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Badge, ChangeButton, Panel } from '../components/parts.js';
 import { Empty } from '../components/states.js';
@@ -39,7 +39,7 @@ const isMovable = ({ state, deliveries }) => deliveries > 0 && !['awaiting_dlq',
 
 function MoveDialog({ name, record: { topic, partition, offset, state, waiting }, onDone, onClose }) {
   const [error, setError] = useState('');
-  const run = (dryRun) => post(path`/admin/groups/${name}/dead-letters`, { topic, partition, offsets: [offset], error, advance: true }, { dry_run: dryRun });
+  const run = (dryRun, shown) => post(path`/admin/groups/${name}/dead-letters`, { topic, partition, offsets: [offset], error, advance: true }, planned(dryRun, shown));
   return html`<${PlanDialog} title="Move a record to the DLQ" action="Move record" run=${run} worth=${({ records }) => records > 0}
       done="Moved offset ${offset} of ${topic}-${partition} to the DLQ." onDone=${onDone} onClose=${onClose}
       plan=${({ records, dead_letter_topic: target }) => (records === 0 ? html`<p>The record is no longer in the log.</p>` : html`<p>

@@ -18,5 +18,5 @@ export function GroupConfigs({ name, type }) {
   const load = useLoad((signal) => get(url, {}, signal), [url]);
   return html`<${Loaded} from=${load} what="Loading configs">${({ configs }) => html`
     <${Settings} configs=${relevant(configs, type)} of="group ${name}" own="DYNAMIC_GROUP" needs=${{ group: 'ALTER_CONFIGS', of: name }} onDone=${load.reload}
-      save=${(changes, dryRun) => patch(url, { configs: changes }, { dry_run: dryRun })} />`}<//>`;
+      save=${(changes, query) => patch(url, { configs: changes }, query)} />`}<//>`;
 }

@@ -5,7 +5,7 @@ import { useCluster } from '../lib/live.js';
 import { post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Nodes } from '../components/parts.js';
 
@@ -36,8 +36,8 @@ export function carriedOut(result, instead) {
 
 export function ElectDialog({ partitions, onDone, onClose }) {
   return html`<${PlanDialog} title="Elect preferred leaders" action="Elect" worth=${changed} onDone=${onDone} onClose=${onClose}
-    run=${async (dryRun) => {
-      const result = await post('/admin/elections', { kind: 'preferred', partitions: partitions.map(named) }, { dry_run: dryRun });
+    run=${async (dryRun, shown) => {
+      const result = await post('/admin/elections', { kind: 'preferred', partitions: partitions.map(named) }, planned(dryRun, shown));
       return dryRun ? result : carriedOut(result);
     }}
     done=${(result) => `Elected a new leader for ${plural(changed(result), 'partition')}.`}
@@ -49,8 +49,8 @@ export function ElectDialog({ partitions, onDone, onClose }) {
 export function UncleanElectDialog({ partition, onDone, onClose }) {
   return html`<${PlanDialog} title="Unclean leader election" action="Elect and accept data loss" confirm=${id(partition)} worth=${changed}
     onDone=${onDone} onClose=${onClose}
-    run=${async (dryRun) => {
-      const result = await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }, { dry_run: dryRun });
+    run=${async (dryRun, shown) => {
+      const result = await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }, planned(dryRun, shown));
       return dryRun ? result : carriedOut(result);
     }}
     done="${id(partition)} has a leader again."
@@ -67,9 +67,9 @@ export function RecreateDialog({ partition, onDone, onClose }) {
   const [broker, setBroker] = useState(String(ready[0] ?? ''));
   return html`<${PlanDialog} title="Recreate ${id(partition)}" action="Recreate and accept data loss" confirm=${id(partition)} ready=${broker !== ''} inputs=${[broker]} onDone=${onDone} onClose=${onClose}
     worth=${changed}
-    run=${async (dryRun) => {
-      const moved = await post('/admin/reassignments', { partitions: [{ ...named(partition), replicas: [Number(broker)] }] }, { dry_run: dryRun });
-      return dryRun ? moved : carriedOut(moved) && carriedOut(await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }));
+    run=${async (dryRun, shown) => {
+      const moved = await post('/admin/reassignments', { partitions: [{ ...named(partition), replicas: [Number(broker)] }] }, planned(dryRun, shown));
+      return dryRun ? moved : carriedOut(moved) && carriedOut(await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }, planned(false, shown)));
     }}
     done="${id(partition)} was recreated and is online again."
     plan=${(plan) => html`<p><strong>${partition.remote?.segments
@@ -83,8 +83,8 @@ export function RecreateDialog({ partition, onDone, onClose }) {
 
 export function CancelMoveDialog({ partition, onDone, onClose }) {
   return html`<${PlanDialog} title="Cancel the reassignment of ${id(partition)}" action="Cancel reassignment" worth=${changed} onDone=${onDone} onClose=${onClose}
-    run=${async (dryRun) => {
-      const result = await post('/admin/reassignments', { partitions: [named(partition)] }, { dry_run: dryRun });
+    run=${async (dryRun, shown) => {
+      const result = await post('/admin/reassignments', { partitions: [named(partition)] }, planned(dryRun, shown));
       return dryRun ? result : carriedOut(result, `The reassignment had already completed, so there was nothing to cancel. ${id(partition)} is on its target replicas.`);
     }}
     done=${({ partitions: [now] }) => `Canceled the reassignment. The replicas of ${id(partition)} remain on ${brokersOf(now.replicas)}.`}

@@ -50,7 +50,8 @@ export default function QueuesPage() {
     <${List} pages=${pages} search=${search} onDelete=${setDeleting} />
     ${creating && html`<${CreateQueueDialog} onClose=${() => setCreating(false)} onDone=${pages.reload} />`}
     ${deleting && html`<${PlanDialog} title="Delete queue ${deleting}" action="Delete queue" confirm=${deleting} done="Deleted queue ${deleting}."
-      run=${(dryRun, shown) => remove(queuePath(deleting), planned(dryRun, shown))} plan=${showPlan} onClose=${() => setDeleting('')} onDone=${pages.reload} />`}
+      run=${(dryRun, shown) => remove(queuePath(deleting), planned(dryRun, shown))} plan=${showPlan}
+      grew=${(shown, now) => shown.deleted_topics.includes(deleting) && String(now.notes) !== String(shown.notes)} onClose=${() => setDeleting('')} onDone=${pages.reload} />`}
   <//>`;
 }
 

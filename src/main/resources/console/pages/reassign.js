@@ -5,7 +5,7 @@ import { useCluster } from '../lib/live.js';
 import { brokerNames, bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Warnings } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Icon } from '../components/Icon.js';
 import { Badge, Nodes, useAway } from '../components/parts.js';
@@ -79,9 +79,9 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
   const title = `Reassign ${partitions.length === 1 ? id(partitions[0]) : plural(partitions.length, 'partition')}`;
   const wrong = ordered(own).some((node) => !Number.isInteger(node)) ? 'Enter broker IDs separated by commas.' : '';
 
-  const ask = (moves, dryRun) => post('/admin/reassignments', { partitions: moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })) }, { dry_run: dryRun });
+  const ask = (moves, dryRun, shown) => post('/admin/reassignments', { partitions: moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })) }, planned(dryRun, shown));
   async function run(dryRun, shown) {
-    if (!dryRun) return carriedOut(await ask(moving(shown), false));
+    if (!dryRun) return carriedOut(await ask(moving(shown), false, shown));
     const named = partitions.map(({ topic, partition }) => ({ topic, partition }));
     const { disks } = await get('/admin/disks', {});
     const chosenFor = targets(brokers, disks, off, Number(replicas) || Math.max(...partitions.map((each) => each.replicas.length)));
@@ -90,7 +90,8 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
     if (own) proposal.partitions = proposal.partitions.map((each) => ({ ...each, to: ordered(own) }));
     const moves = moving(proposal);
     if (moves.length) {
-      const { partitions: checked } = await ask(moves, true);
+      const { partitions: checked, plan_id: planId } = await ask(moves, true);
+      proposal.plan_id = planId;
       proposal.warnings = [...new Set(checked.flatMap(({ warning }) => warning ?? []))];
       const refused = new Map(checked.filter(({ message }) => message).map((each) => [id(each), each.message]));
       proposal.partitions = proposal.partitions.map((each) => ({ ...each, message: refused.get(id(each)) }));

@@ -8,7 +8,7 @@ import { duration, plural, time } from '../lib/format.js';
 import { preview } from '../lib/payload.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
-import { PlanDialog } from '../components/PlanDialog.js';
+import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table } from '../components/Table.js';
 import { ChangeButton, PageHead } from '../components/parts.js';
@@ -49,7 +49,7 @@ const columns = (topic, records, cancel) => [
 ].filter(({ key }) => !['id', 'repeats'].includes(key) || records.some((record) => record[key]));
 
 function CancelDialog({ topic, record, onDone, onClose }) {
-  const run = (dryRun) => remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`, { dry_run: dryRun });
+  const run = (dryRun, shown) => remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`, planned(dryRun, shown));
   const plan = () => html`The record at offset ${record.offset} of ${topic}-${record.partition}, which is due at ${time(record.due_ms)}, will not be delivered${record.repeats && ' again'}.`;
   return html`<${PlanDialog} danger title="Cancel delivery" action="Cancel delivery" run=${run} plan=${plan} done="Delivery canceled" onDone=${onDone} onClose=${onClose} />`;
 }

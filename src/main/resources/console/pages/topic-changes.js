@@ -84,9 +84,12 @@ export const restorableText = ({ duration_ms: ms, remote_only: remoteOnly }) => 
 export const PurgeChoice = ({ purge, onChange }) => html`<label class="check"><input type="checkbox" name="purge" checked=${purge}
   onChange=${(event) => onChange(event.currentTarget.checked)} />Purge: erase the records at once</label>`;
 
+/** Whether records have arrived between two plans of a topic's deletion. */
+export const hasGrown = (shown, now) => now.use.end_offset_sum !== shown.use.end_offset_sum;
+
 export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
   const [purge, setPurge] = useState(false);
-  return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic} inputs=${[purge]}
+  return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic} inputs=${[purge]} grew=${hasGrown}
       run=${(dryRun, shown) => remove(path`/admin/topics/${topic}`, { ...planned(dryRun, shown), purge })}
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : recordCount(plan.use.records, plan.use.records_estimated)}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be ${plan.restorable ? '' : 'permanently '}deleted

@@ -74,7 +74,7 @@ export default function TopicPage({ params: { topic: name } }) {
     ${tab === 'groups' && topic.value.overrides['retention.hold.groups'] && html`<${TopicHolds} topic=${name} />`}
     ${tab === 'settings' && html`<${Loaded} from=${configs} what="Loading the configuration">${({ configs: all }) =>
       html`<${Settings} configs=${all} of="topic ${name}" own="DYNAMIC_TOPIC" needs=${{ topic: 'ALTER_CONFIGS', of: name }} editable=${(key) => isEditable(topic.value, key)} onDone=${changed}
-        save=${(changes, dryRun) => patch(path`/admin/topics/${name}/configs`, { configs: changes }, { dry_run: dryRun })} />`}<//>`}
+        save=${(changes, query) => patch(path`/admin/topics/${name}/configs`, { configs: changes }, query)} />`}<//>`}
     ${dialog === 'clone' && html`<${CloneDialog} topic=${topic.value} onClose=${close} onSend=${(target) => setDialog({ target })} />`}
     ${dialog.target && html`<${SendDialog} topic=${name} query=${{}} records=${[]} target=${dialog.target} onClose=${close} />`}
     ${dialog === 'about' && html`<${DescribeTopicDialog} topic=${topic.value} onClose=${close} onDone=${changed} />`}
@@ -138,7 +138,7 @@ function Figures({ topic, figures, configs }) {
   const sizeBound = size === undefined ? ' ' : size === NO_BOUND ? 'no size limit' : `${bytes(Number(size))} per partition`;
   return html`<dl class="figures">
     <${Figure} name="Partitions" note=${replicas(topic.partitions)}>${count(topic.partitions.length)}<//>
-    <${Figure} name="Records" note="committed">${storedRecords(figures)}<//>
+    <${Figure} name="Records" note=${scheduleTarget(topic) ? 'including delivery progress' : 'committed'}>${storedRecords(figures)}<//>
     <${Figure} name="Size" note="leader replicas">${orUnknown(bytes, figures?.size_bytes)}<//>
     <${Figure} name="In" note=${perSecond(figures?.records_in_per_s).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, figures?.bytes_in_per_s)}<//>
     <${Figure} name="Out" note="to consumers">${orUnknown(bytesPerSecond, figures?.bytes_out_per_s)}<//>

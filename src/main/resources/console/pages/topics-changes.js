@@ -8,7 +8,7 @@ import { Dependents, Losses, Warnings, recordCount } from '../components/Consequ
 import { Field } from '../components/Field.js';
 import { PlanDialog, planned } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
-import { PurgeChoice, notEmptied, restorableText } from './topic-changes.js';
+import { PurgeChoice, hasGrown, notEmptied, restorableText } from './topic-changes.js';
 
 const AT_ONCE = 8;
 
@@ -28,7 +28,7 @@ const accepted = (answers) => answers.filter(({ refused }) => !refused).map(({ t
 const done = (answers) => accepted(answers).length;
 
 /** Returns the `run` of a dialog. The change leaves out the topics that the shown plan has refused. */
-const runEach = (topics, ask) => (dryRun, shown) => each(dryRun ? topics : accepted(shown), (topic) => ask(topic, dryRun, shown?.find((answer) => answer.topic === topic).plan));
+const runEach = (topics, ask) => (dryRun, shown) => each(shown ? accepted(shown) : topics, (topic) => ask(topic, dryRun, shown?.find((answer) => answer.topic === topic).plan));
 
 const refusals = (answers) => answers.filter(({ refused }) => refused).map(({ topic, refused }) => `${topic}: ${refused.message}`);
 
@@ -70,6 +70,7 @@ export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   const deleted = (answers) => done(answers) + plans(answers).flatMap((plan) => plan.views ?? []).filter((view) => topics.includes(view)).length;
   return html`<${PlanDialog} wide inputs=${[purge]} title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun, shown) => run(dryRun, shown).then(withoutViews)}
+    grew=${(shown, now) => plans(now).some((plan) => hasGrown(plans(shown).find(({ topic }) => topic === plan.topic), plan))}
     done=${(answers) => report(`Deleted ${plural(deleted(answers), 'topic')}.`, refusals(answers))} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
       <${Warnings} warnings=${warnings(answers)} /><${Dependents} deleted plans=${plans(answers)} />`}>
     <${PurgeChoice} purge=${purge} onChange=${setPurge} />

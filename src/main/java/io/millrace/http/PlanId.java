@@ -25,7 +25,11 @@ public final class PlanId {
      * @param identities values whose text differs between an object and its successor, and is the same on all brokers
      */
     public static String verify(ApiRequest request, String subject, Object... identities) {
-        String id = of(identities);
+        return require(request, subject, of(identities));
+    }
+
+    /** As {@link #verify}, for an ID that is already computed. */
+    public static String require(ApiRequest request, String subject, String id) {
         if (!request.queryParameter(PARAMETER.name()).orElse(id).equals(id)) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,

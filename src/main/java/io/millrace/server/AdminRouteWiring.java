@@ -7,6 +7,7 @@ import io.millrace.common.config.AlertConfig;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.SecurityProtocol;
 import io.millrace.common.metrics.Traffic.Counts;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
@@ -201,6 +202,7 @@ final class AdminRouteWiring {
         OffsetResetService reset = new OffsetResetService(mutatingServices.groups(), offsets::find, services.cluster());
         new AdminGroupResource(
                         mutatingServices.groups(),
+                        extensions.find(ShareStartOffsets.class).orElse(ShareStartOffsets.UNSUPPORTED),
                         services.coordinators(),
                         forwarded,
                         services.cluster(),

@@ -263,6 +263,46 @@ class TopicsPageIT {
     }
 
     @Test
+    void aDeletionAsksAgainForTheRecordsAfterItsPlan() {
+        http.createTopic("filling", 1);
+        http.produceNumbers("filling", 0, 5);
+        browser.open("/console/topics/filling");
+        browser.press("Delete");
+        browser.await("dialog .plan", "5 records");
+        http.produceNumbers("filling", 0, 2);
+        browser.type("dialog [name=confirm]", "filling");
+
+        browser.press("Delete topic");
+
+        browser.await("dialog .plan", "7 records");
+        browser.await("dialog", "Nothing was deleted");
+        http.produceNumbers("filling", 0, 1);
+        browser.type("dialog [name=confirm]", "filling");
+        browser.press("Delete topic");
+        browser.await(".toast", "Deleted topic filling");
+    }
+
+    @Test
+    void aConfigChangeSparesATopicThatIsCreatedAgain() {
+        http.createTopic("replaced", 1);
+        browser.open("/console/topics/replaced?tab=settings&setting=max.message.bytes");
+        browser.click("button[aria-label='Edit max.message.bytes']");
+        browser.type("dialog [name=value]", "2000");
+        browser.await("dialog .plan", "will change");
+        http.delete("/admin/topics/replaced");
+        http.createTopic("replaced", 1);
+
+        browser.press("Save");
+
+        browser.await("dialog", "created again");
+        assertThat(http.get("/admin/topics/replaced")
+                        .json()
+                        .getJsonObject("overrides")
+                        .fieldNames())
+                .doesNotContain("max.message.bytes");
+    }
+
+    @Test
     void emptyingKeepsTheRecordsThatArriveAfterThePlan() {
         http.createTopic("growing", 1);
         http.produceNumbers("growing", 0, 5);

@@ -285,6 +285,27 @@ class PlanPropertyTest {
     }
 
     @RepeatedTest(1)
+    void deletionAsksAgainForTheRecordsAfterItsPlan() {
+        for (String options : List.of("--purge $http", "$http", "--http 127.0.0.1:" + FreePorts.next())) {
+            CapturedConsole once = CapturedConsole.confirmingAfter(() -> topics.append(topic, random));
+
+            assertThat(run(once, "topic delete $topic $kafka " + options))
+                    .as(once.err())
+                    .isEqualTo(1);
+
+            assertThat(once.err()).contains("This is the current plan");
+            assertThat(http.get("/admin/topics/" + topic).status()).isEqualTo(200);
+        }
+        CapturedConsole busy = CapturedConsole.confirmingEachAfter(2, () -> topics.append(topic, random));
+
+        assertThat(run(busy, "topic delete $topic --purge $kafka $http"))
+                .as(busy.err())
+                .isZero();
+
+        assertThat(http.get("/admin/topics/" + topic).status()).isEqualTo(404);
+    }
+
+    @RepeatedTest(1)
     void commandsSpareATopicThatIsCreatedAgain() {
         for (String command : List.of(
                 "topic delete $topic $kafka",
@@ -303,11 +324,20 @@ class PlanPropertyTest {
         String path = "/admin/topics/" + topic;
         Plans plans = new Plans(http);
         Map<String, String> bodies = Map.of(
-                "DELETE " + path, "",
-                "POST " + path + "/empty", "",
-                "POST " + path + "/partitions", "{'count':5}",
-                "PATCH " + path + "/configs", "{'configs':{'retention.ms':'1'}}",
-                "POST /admin/groups/" + topic + "/reset", "{'topic':'" + topic + "','to':'latest'}");
+                "DELETE " + path,
+                "",
+                "POST " + path + "/empty",
+                "",
+                "POST /admin/elections",
+                "{'partitions':[{'topic':'" + topic + "','partition':0}]}",
+                "POST /admin/reassignments",
+                "{'partitions':[{'topic':'" + topic + "','partition':0,'replicas':[1]}]}",
+                "POST " + path + "/partitions",
+                "{'count':5}",
+                "PATCH " + path + "/configs",
+                "{'configs':{'retention.ms':'1'}}",
+                "POST /admin/groups/" + topic + "/reset",
+                "{'topic':'" + topic + "','to':'latest'}");
         Map<String, String> planIds = new HashMap<>();
         bodies.forEach((request, body) ->
                 planIds.put(request, new JsonObject(plans.send(request + "?dry_run=true", body)).getString("plan_id")));

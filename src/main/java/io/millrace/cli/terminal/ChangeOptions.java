@@ -80,6 +80,18 @@ public final class ChangeOptions {
         }
     }
 
+    /**
+     * Asks once more for a confirmed deletion, because records have arrived that its plan did not count. This confirmation includes later
+     * records, so that a busy topic can be deleted.
+     */
+    public void confirmLaterRecords(Console console, List<String> current) throws IOException {
+        console.printErr(
+                "Nothing was deleted yet, because the records have changed since that plan. This is the current plan.");
+        List<String> lines = new ArrayList<>(current);
+        lines.add("Records that arrive from now on will be deleted too.");
+        Confirmation.require(console, lines, yes);
+    }
+
     /** Returns whether a confirmation waits for the user. */
     public boolean prompts() {
         return !yes && !dryRun;

@@ -8,6 +8,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.admin.RetentionEffects.DataLoss;
 import io.millrace.http.admin.RetentionEffects.DataLosses;
 import io.millrace.http.admin.TopicDeletionResource.TopicDeletion;
+import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.dependents.TopicDependents.TopicDependentList;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
@@ -50,6 +51,12 @@ final class BrokerDependents {
     record Plan(List<String> lines, Map<String, Optional<Restorable>> restorable, Map<String, TopicDeletion> dryRuns) {
         Optional<String> planId(String topic) {
             return Optional.ofNullable(dryRuns.get(topic)).map(TopicDeletion::planId);
+        }
+
+        Optional<Long> endOffsetSum(String topic) {
+            return Optional.ofNullable(dryRuns.get(topic))
+                    .map(TopicDeletion::use)
+                    .map(TopicUse::endOffsetSum);
         }
 
         Optional<RecordAmount> records(String topic) {

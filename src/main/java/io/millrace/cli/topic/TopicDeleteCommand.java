@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,9 +69,13 @@ final class TopicDeleteCommand implements Callable<Integer> {
      *
      * @param topics without the views of these topics. Such a view is deleted with its topic, and only then restored with it
      * @param dependents the named views, or all views and schedule topics if the broker has not reported them
+     * @param endOffsetSums by topic, a number that grows when records arrive; empty if there is no prompt
      */
     private record Deletion(
-            Map<String, TopicDescription> topics, DependentTopics dependents, BrokerDependents.Plan reported) {
+            Map<String, TopicDescription> topics,
+            DependentTopics dependents,
+            BrokerDependents.Plan reported,
+            Map<String, Long> endOffsetSums) {
         boolean isReported() {
             return reported.restorable().size() == topics.size();
         }
@@ -99,7 +104,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
 
     private void delete(Topics topics) throws InterruptedException, ExecutionException, IOException {
         Deletion deletion = find(topics, names);
-        confirm(topics, names, deletion, plan(topics, deletion));
+        confirm(topics, names, deletion, List.of());
         topics.delete(deletion.topics().values());
         for (String name : new TreeSet<>(names)) {
             console.printlnAndFlush("Deleted topic " + name + ".");
@@ -119,18 +124,40 @@ final class TopicDeleteCommand implements Callable<Integer> {
         described.keySet().removeIf(name -> named.isViewOf(name, all));
         BrokerDependents.Plan reported =
                 brokerDependents.plan(client, topics.admin(), described.values(), purge, change.dryRun());
-        Deletion deletion = new Deletion(described, named, reported);
+        Map<String, Long> ends = new HashMap<>();
+        List<TopicDescription> unreported = new ArrayList<>();
+        described.forEach((name, topic) -> {
+            if (change.prompts() && !named.isView(name)) {
+                reported.endOffsetSum(name).ifPresentOrElse(sum -> ends.put(name, sum), () -> unreported.add(topic));
+            }
+        });
+        topics.knownOffsets(unreported, OffsetSpec.latest())
+                .forEach((partition, end) -> ends.merge(partition.topic(), end, Long::sum));
+        Deletion deletion = new Deletion(described, named, reported, ends);
         return deletion.isReported()
                 ? deletion
-                : new Deletion(described, DependentTopics.find(topics.admin()), reported);
+                : new Deletion(described, DependentTopics.find(topics.admin()), reported, ends);
     }
 
-    private void confirm(Topics topics, List<String> live, Deletion deletion, List<String> plan)
+    private void confirm(Topics topics, List<String> live, Deletion deletion, List<String> warnings)
             throws InterruptedException, ExecutionException, IOException {
-        change.confirm(console, plan);
-        if (change.prompts() && !find(topics, live).identities().equals(deletion.identities())) {
-            throw ChangeOptions.outdated("a topic of the plan was created again, or what is deleted with it");
+        change.confirm(console, plan(topics, deletion, warnings));
+        if (change.prompts()) {
+            Deletion current = findAgain(topics, live, deletion);
+            if (!current.endOffsetSums().equals(deletion.endOffsetSums())) {
+                change.confirmLaterRecords(console, plan(topics, current, warnings));
+                findAgain(topics, live, deletion);
+            }
         }
+    }
+
+    private Deletion findAgain(Topics topics, List<String> live, Deletion confirmed)
+            throws InterruptedException, ExecutionException {
+        Deletion current = find(topics, live);
+        if (!current.identities().equals(confirmed.identities())) {
+            throw ChangeOptions.outdated("a topic of the plan, or what is deleted with it,");
+        }
+        return current;
     }
 
     private void purge(Topics topics) throws InterruptedException, ExecutionException, IOException {
@@ -155,7 +182,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
             throw CommandFailure.failed("Nothing was changed: --purge needs the HTTP API of this cluster. "
                     + String.join(" ", deletion.reported().lines()));
         }
-        List<String> plan = plan(topics, deletion);
+        List<String> warnings = new ArrayList<>();
         Map<String, String> resultsByRequest = new LinkedHashMap<>();
         deletion.topics()
                 .forEach((name, topic) -> resultsByRequest.put(
@@ -168,12 +195,12 @@ final class TopicDeleteCommand implements Callable<Integer> {
             if (!existing.contains(name) || deletion.dependents().isView(name)) {
                 String path = DELETED + BrokerHttpClient.urlEncode(name);
                 DeletedTopics planned = http.delete(path + "?dry_run=true", DeletedTopics.class);
-                planned.topics().forEach(topic -> plan.add(topic.purgeWarning()));
+                planned.topics().forEach(topic -> warnings.add(topic.purgeWarning()));
                 resultsByRequest.put(
                         BrokerHttpClient.planned(path, planned.planId()), "Purged deleted topic " + name + ".");
             }
         }
-        confirm(topics, live, deletion, plan);
+        confirm(topics, live, deletion, warnings);
         for (var request : resultsByRequest.entrySet()) {
             http.delete(request.getKey());
             console.printlnAndFlush(request.getValue());
@@ -202,7 +229,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
         return lines;
     }
 
-    private List<String> plan(Topics topics, Deletion deletion) throws InterruptedException, ExecutionException {
+    private List<String> plan(Topics topics, Deletion deletion, List<String> warnings)
+            throws InterruptedException, ExecutionException {
         BrokerDependents.Plan reported = deletion.reported();
         DependentTopics dependents = deletion.dependents();
         Set<String> deleted = deletion.topics().keySet();
@@ -221,6 +249,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
             plan.addAll(dependents.schedulePlan(deleted));
         }
         plan.addAll(reported.lines());
+        plan.addAll(warnings);
         return plan;
     }
 

@@ -95,7 +95,7 @@ final class UserPasswordCommand implements Callable<Integer> {
         } else {
             change.confirm(console, PasswordClientText.plan(plan));
         }
-        PasswordPlan done = broker.post(route, request, PasswordPlan.class);
+        PasswordPlan done = broker.post(BrokerHttpClient.planned(route, plan.planId()), request, PasswordPlan.class);
         console.printErr("Changed the password of " + name + "."
                 + (done.oldPasswordUntilMs() == null
                         ? ""

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -21,6 +22,7 @@ import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.TopicChangeWarnings;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterReassignment;
 import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.service.ConfigService;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves partition reassignments and leader elections. Thread-safe because it has no mutable state. */
@@ -53,7 +56,10 @@ public final class AdminReassignmentResource {
 
     record FailedPartition(String topic, int partition, int errorCode, String message) implements Result {}
 
-    record PartitionChanges(boolean dryRun, List<Result> partitions) {}
+    record PartitionChanges(
+            boolean dryRun,
+            List<Result> partitions,
+            @Doc(PlanId.FIELD) String planId) {}
 
     private final ClusterView cluster;
     private final ConfigService configs;
@@ -78,12 +84,14 @@ public final class AdminReassignmentResource {
 
     public void addTo(RouteTable.Builder routes) {
         routes.post("/admin/reassignments", onCluster(ALTER), "Reassigns partitions to other brokers")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .handle(Reassignments.class, PartitionChanges.class, this::reassign);
         routes.post(
                         "/admin/elections",
                         onCluster(ALTER),
                         "Runs a preferred or an unclean leader election. An unclean election can lose records, and its dry run has a warning with the end offset of each replica")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .handle(Elections.class, PartitionChanges.class, this::elect);
     }
@@ -97,6 +105,7 @@ public final class AdminReassignmentResource {
                         true))
                 .toList();
         requireNonEmpty(commands);
+        String planId = verifyTopics(request, commands.stream().map(AlterReassignment::topic));
         boolean dryRun = request.dryRun();
         List<Optional<String>> warnings =
                 commands.stream().map(this::replicaWarning).toList();
@@ -111,8 +120,18 @@ public final class AdminReassignmentResource {
                                         changed.state(), warnings.get(index).orElse(null))
                                 : result);
             }
-            return new PartitionChanges(dryRun, plan);
+            return new PartitionChanges(dryRun, plan, planId);
         });
+    }
+
+    private String verifyTopics(ApiRequest request, Stream<String> names) {
+        return PlanId.verify(
+                request,
+                "a topic of the request",
+                names.distinct()
+                        .sorted()
+                        .map(name -> cluster.image().topic(name).map(TopicRegistration::id))
+                        .toList());
     }
 
     private Optional<String> replicaWarning(AlterReassignment command) {
@@ -132,6 +151,7 @@ public final class AdminReassignmentResource {
                 .map(each -> new ElectLeader(each.topic(), each.partition(), kind))
                 .toList();
         requireNonEmpty(commands);
+        String planId = verifyTopics(request, commands.stream().map(ElectLeader::topic));
         boolean dryRun = request.dryRun();
         return (dryRun ? dryRunPartitions : partitions)
                 .elect(commands)
@@ -143,7 +163,7 @@ public final class AdminReassignmentResource {
                             ? withLossWarnings(plan, commands)
                             : Future.succeededFuture(plan);
                 })
-                .map(plan -> new PartitionChanges(dryRun, plan));
+                .map(plan -> new PartitionChanges(dryRun, plan, planId));
     }
 
     /** Warns of each election that would succeed. The rejection of a clean election has the replicas' end offsets. */

@@ -13,6 +13,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.LocalReplicas.Replica;
 import io.millrace.monitoring.PartitionRates.Rate;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.PartitionRef;
@@ -39,6 +40,10 @@ public final class TopicUsage {
     public record TopicUse(
             @Doc("The committed records") @Nullable Long records,
             @Doc("Whether records is an estimate") boolean recordsEstimated,
+
+            @Doc("The sum of the partitions' end offsets. It grows whenever records arrive") @Nullable
+            Long endOffsetSum,
+
             @Nullable Long bytes,
             @Nullable Double recordsInPerS,
             @Nullable Integer producers,
@@ -46,10 +51,11 @@ public final class TopicUsage {
 
             @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
-    /** A broker that does not count its records omits {@code counted}. */
+    /** A broker that does not count its records omits {@code counted}. One of 1.0.0 omits {@code endOffsetSum}. */
     private record LocalUse(
             long records,
             boolean counted,
+            long endOffsetSum,
             long bytes,
             double recordsInPerS,
             Set<Long> producers,
@@ -93,13 +99,14 @@ public final class TopicUsage {
                             .filter(group -> group.isVisibleTo(callerPermissions))
                             .toList();
                     if (!responses.coversAllLeaders(topic)) {
-                        return new TopicUse(null, false, null, null, null, visible, responses.unresponsive());
+                        return new TopicUse(null, false, null, null, null, null, visible, responses.unresponsive());
                     }
                     Set<Long> producerIds = new HashSet<>();
                     found.forEach(use -> producerIds.addAll(use.producers()));
                     return new TopicUse(
                             found.stream().mapToLong(LocalUse::records).sum(),
                             found.stream().anyMatch(use -> !use.counted() && use.records() > 0),
+                            found.stream().mapToLong(LocalUse::endOffsetSum).sum(),
                             found.stream().mapToLong(LocalUse::bytes).sum(),
                             found.stream().mapToDouble(LocalUse::recordsInPerS).sum(),
                             producerIds.size(),
@@ -113,12 +120,22 @@ public final class TopicUsage {
         var reading = TopicGroup.local(groups, UnavailablePartitions.NONE, topic.name());
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);
+        long endOffsetSum = insight.replicas().of(topic).stream()
+                .filter(Replica::serves)
+                .mapToLong(Replica::highWatermark)
+                .sum();
         return producersOf(topic)
                 .compose(ids -> insight.replicas()
                         .leaderRecords()
                         .all(topic)
                         .map(held -> List.of(new LocalUse(
-                                held.records(), !held.estimated(), held.bytes(), rate.recordsIn(), ids, reading))));
+                                held.records(),
+                                !held.estimated(),
+                                endOffsetSum,
+                                held.bytes(),
+                                rate.recordsIn(),
+                                ids,
+                                reading))));
     }
 
     /** Returns the IDs of recently active idempotent producers. Other producers show up only in the rate. */

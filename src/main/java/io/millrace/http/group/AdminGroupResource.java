@@ -10,6 +10,7 @@ import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.PlanId;
@@ -38,6 +39,7 @@ import java.util.function.Supplier;
 public final class AdminGroupResource {
 
     private final GroupService groups;
+    private final ShareStartOffsets shareOffsets;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
     private final ClusterView cluster;
@@ -60,6 +62,7 @@ public final class AdminGroupResource {
 
     public AdminGroupResource(
             GroupService groups,
+            ShareStartOffsets shareOffsets,
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
             ClusterView cluster,
@@ -70,6 +73,7 @@ public final class AdminGroupResource {
             RecordCounts counts) {
         this.counts = counts;
         this.groups = groups;
+        this.shareOffsets = shareOffsets;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
         this.cluster = cluster;
@@ -144,14 +148,22 @@ public final class AdminGroupResource {
         boolean dryRun = request.dryRun();
         return lookup.requireEmpty(groupId)
                 .map(Problems::valueOf)
-                .compose(group ->
-                        group.isShareGroup() ? Future.succeededFuture(List.of("share")) : committedOffsets(groupId))
+                .compose(group -> group.isShareGroup() ? startOffsets(groupId) : committedOffsets(groupId))
                 .map(offsets -> new GroupDeletion(dryRun, groupId, PlanId.verify(request, "group " + groupId, offsets)))
                 .compose(plan -> dryRun
                         ? Future.succeededFuture(plan)
                         : groups.submit(groupId, new DeleteGroup(groupId))
                                 .map(Problems::valueOf)
                                 .map(plan));
+    }
+
+    private Future<List<String>> startOffsets(String groupId) {
+        return shareOffsets
+                .startOffsets(groupId)
+                .map(found -> Problems.valueOf(found).entrySet().stream()
+                        .map(String::valueOf)
+                        .sorted()
+                        .toList());
     }
 
     /** A group has no ID, but one that is used or created again has other offsets. */

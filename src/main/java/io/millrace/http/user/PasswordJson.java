@@ -3,6 +3,7 @@ package io.millrace.http.user;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.http.PlanId;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import java.util.List;
@@ -69,10 +70,11 @@ public final class PasswordJson {
             List<PasswordClient> cutOffLater,
 
             @Doc(TRUNCATED) boolean truncated,
-            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers,
+            @Doc(PlanId.FIELD) @Nullable String planId) {
         public PasswordPlan withPassword(@Nullable String shown) {
             return new PasswordPlan(
-                    name, shown, oldPasswordUntilMs, cutOffNow, cutOffLater, truncated, unresponsiveBrokers);
+                    name, shown, oldPasswordUntilMs, cutOffNow, cutOffLater, truncated, unresponsiveBrokers, planId);
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
 import io.millrace.common.text.Durations;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -30,6 +31,7 @@ import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.PasswordChange;
 import io.millrace.security.login.PasswordChange.Effect;
 import io.millrace.security.login.PasswordGenerator;
+import io.millrace.security.login.ScramCredential;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -68,6 +70,7 @@ public final class PasswordResource {
                         onCluster(ALTER),
                         "Changes a user's password. dry_run returns the clients that would be cut off")
                 .description("Setting the current password again ends the old one, or moves its end to keep_old.")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .handle(NewPassword.class, PasswordPlan.class, this::change);
         routes.get(
@@ -97,6 +100,10 @@ public final class PasswordResource {
     private Future<PasswordPlan> change(ApiRequest request, NewPassword body) {
         UserResource.requireSecureTransport(request);
         String user = UserResource.existingUser(request, users);
+        String planId = PlanId.verify(
+                request,
+                "user " + user,
+                ScramCredential.identityOf(users.users().of(user)));
         Optional<Secret> given = UserResource.givenPassword(body.password());
         Secret password = given.orElseGet(PasswordGenerator::generate);
         OptionalLong keepOldUntilMs = keepOldUntilMs(body.keepOld());
@@ -106,7 +113,7 @@ public final class PasswordResource {
                         () -> PasswordChange.of(users.users(), user, password, keepOldUntilMs, clock.nowMs()), false))
                 .compose(RequestScope.carry(
                         change -> request.dryRun() ? Future.succeededFuture(change) : commit(change)))
-                .map(change -> plan(change, clients.result(), shown));
+                .map(change -> plan(change, clients.result(), shown, planId));
     }
 
     /** Completes when the new password works on every broker that responds. */
@@ -133,7 +140,8 @@ public final class PasswordResource {
         return OptionalLong.of(clock.nowMs() + keep.toMillis());
     }
 
-    private static PasswordPlan plan(PasswordChange change, PasswordClients before, @Nullable String password) {
+    private static PasswordPlan plan(
+            PasswordChange change, PasswordClients before, @Nullable String password, String planId) {
         return new PasswordPlan(
                 change.user(),
                 password,
@@ -141,7 +149,8 @@ public final class PasswordResource {
                 affected(change, before, Effect.CUT_OFF_NOW),
                 affected(change, before, Effect.CUT_OFF_LATER),
                 before.truncated(),
-                before.unresponsiveBrokers());
+                before.unresponsiveBrokers(),
+                planId);
     }
 
     private static List<PasswordClient> affected(PasswordChange change, PasswordClients before, Effect effect) {

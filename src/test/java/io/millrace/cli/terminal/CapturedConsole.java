@@ -28,8 +28,14 @@ public final class CapturedConsole {
 
     /** Returns a console that runs an action while a prompt waits, and then confirms. */
     public static CapturedConsole confirmingAfter(Runnable action) {
+        return confirmingEachAfter(1, action);
+    }
+
+    /** Likewise, for several prompts. */
+    public static CapturedConsole confirmingEachAfter(int prompts, Runnable action) {
+        String answer = "yes\n";
         return new CapturedConsole(
-                new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
+                new ByteArrayInputStream(answer.repeat(prompts).getBytes(StandardCharsets.UTF_8)) {
                     @Override
                     public synchronized int read() {
                         byte[] one = new byte[1];
@@ -38,10 +44,15 @@ public final class CapturedConsole {
 
                     @Override
                     public synchronized int read(byte[] bytes, int offset, int length) {
-                        if (pos == 0) {
+                        if (pos < count && pos % answer.length() == 0) {
                             action.run();
                         }
-                        return super.read(bytes, offset, length);
+                        return super.read(bytes, offset, Math.min(length, 1));
+                    }
+
+                    @Override
+                    public synchronized int available() {
+                        return 0; // Keeps a buffer from reading the next answer.
                     }
                 },
                 () -> {});

@@ -669,6 +669,61 @@ class FailedJobsTest {
                 .containsExactly(5L, 6L);
     }
 
+    @Test
+    void aRedriveMakesNoMoreCopiesThanItsPlanShows() throws Exception {
+        String queue = create("capped", "capped", 3);
+        String redrive = "/admin/dead-letters/dlq.queue.capped/redrive";
+        fail(queue, "reject", 3, new JsonObject());
+        awaitFailed(queue, 3);
+        trim("capped", 1);
+        JsonObject plan = http.post(redrive + "?dry_run=true", "{\"all\":true}").json();
+        trim("capped", 3);
+
+        Answer answer = http.post(
+                redrive + "?plan_id=" + plan.getString("plan_id"),
+                JsonObject.of("all", true, "end_offsets", plan.getJsonArray("end_offsets"))
+                        .encode());
+
+        assertThat(plan.getJsonArray("copies").getJsonObject(0).getInteger("records"))
+                .isOne();
+        assertThat(answer.status()).as(answer.body()).isEqualTo(422);
+        assertThat(awaitFailed(queue, 3)).hasSize(3);
+    }
+
+    @Test
+    void aDeletionAsksAgainForTheJobsAfterItsPlan() {
+        http.send("PUT", "/admin/queues/filling", "application/json", "{\"partitions\":1}");
+        String[] command = ("queue delete filling --http " + http.uri()).split(" ");
+        CapturedConsole once = CapturedConsole.confirmingAfter(() -> http.produceNumbers("filling", 0, 2));
+        CapturedConsole busy = CapturedConsole.confirmingEachAfter(2, () -> http.produceNumbers("filling", 0, 2));
+
+        assertThat(once.runner().run(command)).as(once.err()).isEqualTo(1);
+        assertThat(busy.runner().run(command)).as(busy.err()).isZero();
+
+        assertThat(once.err()).contains("This is the current plan", "2 unfinished jobs");
+        assertThat(http.get("/admin/topics/filling").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aPlanDoesNotCoverAShareGroupThatIsCreatedAgain() throws Exception {
+        String group = "/admin/groups/successor";
+        http.createTopic("successor", 1);
+        http.produceNumbers("successor", 0, 2);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+            TopicPartition partition = new TopicPartition("successor", 0);
+            admin.alterShareGroupOffsets("successor", Map.of(partition, 1L))
+                    .all()
+                    .get();
+            String planId = http.delete(group + "?dry_run=true").json().getString("plan_id");
+            assertThat(http.delete(group + "?plan_id=" + planId).status()).isEqualTo(200);
+            admin.alterShareGroupOffsets("successor", Map.of(partition, 2L))
+                    .all()
+                    .get();
+
+            assertThat(http.delete(group + "?plan_id=" + planId).status()).isEqualTo(422);
+        }
+    }
+
     private static JsonObject confirm(String path, JsonObject plan) {
         Answer answer = http.post(
                 path + "?plan_id=" + plan.getString("plan_id"),

@@ -25,18 +25,26 @@ final class QueueChange {
     void run(Console console, JsonOption json, Request request, Function<QueuePlan, String> result)
             throws InterruptedException, IOException {
         QueuePlan plan = request.send(true);
-        List<String> lines =
-                Stream.concat(plan.changes().stream(), plan.notes().stream()).toList();
         if (change.dryRun() && json.enabled()) {
             console.printJson(plan);
             return;
         }
         if (plan.needsConfirmation()) {
-            change.confirm(console, lines);
+            change.confirm(console, lines(plan));
+            if (change.prompts() && plan.deletedTopics().contains(plan.name())) {
+                QueuePlan current = request.send(true);
+                if (!current.notes().equals(plan.notes())) { // They count the unfinished jobs.
+                    change.confirmLaterRecords(console, lines(current));
+                }
+            }
         } else {
-            change.stopIfDryRun(lines);
+            change.stopIfDryRun(lines(plan));
             plan.notes().forEach(console::printErr);
         }
         json.print(console, request.send(false), done -> console.println(result.apply(done)));
+    }
+
+    private static List<String> lines(QueuePlan plan) {
+        return Stream.concat(plan.changes().stream(), plan.notes().stream()).toList();
     }
 }

@@ -406,7 +406,11 @@ class HttpDecodingTest {
         http.postKafka("/topics/named", "protobuf", "{\"records\":[{\"value\":{\"id\":7}}]}");
         http.post("/api/v1/topics/named/records?encode=true", "{\"id\":8}");
 
-        assertThat(http.send("GET", "/topics/named/partitions/0/records?offset=0", "", "",
+        assertThat(http.send(
+                                "GET",
+                                "/topics/named/partitions/0/records?offset=0",
+                                "",
+                                "",
                                 "Accept",
                                 "application/vnd.kafka.protobuf.v2+json")
                         .body())

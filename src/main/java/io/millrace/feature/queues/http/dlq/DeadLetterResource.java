@@ -29,6 +29,7 @@ import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.RequestScope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -207,22 +208,29 @@ final class DeadLetterResource {
         DeadLetterSelection selection = DeadLetterSelection.of(body.selection());
         RedriveDestination to = RedriveDestination.of(body.to(), body.topic(), !body.inPlaceOnly());
         int rate = Objects.requireNonNullElse(body.rate(), DEFAULT_RATE);
-        String planId = to.kind() == RedriveDestination.Kind.TOPIC
-                ? PlanId.verify(
-                        request,
-                        "topic " + topic.name() + " or " + to.topic(),
-                        topic.id(),
-                        topics.requireExisting(to.topic()).id())
-                : PlanId.verify(request, "topic " + topic.name(), topic.id());
+        String topicsId = to.kind() == RedriveDestination.Kind.TOPIC
+                ? PlanId.of(topic.id(), topics.requireExisting(to.topic()).id())
+                : PlanId.of(topic.id());
+        boolean hasCountedPlan = !request.queryParameter(PlanId.PARAMETER.name())
+                .orElse(topicsId)
+                .equals(topicsId);
         return vertx.executeBlocking(selection::compiled).compose(filter -> {
-            if (request.dryRun()) {
-                return plan(newScan(topic, selection, filter, caller), to, planId)
-                        .map(ApiReply::ok);
-            }
-            return selection.isChosen()
-                    ? redriveNow(topic, selection, filter, to).map(ApiReply::ok)
-                    : tasks.begin(topic, RedriveTask.begin(selection, to, rate, clock.getAsLong()))
-                            .map(task -> new ApiReply(ACCEPTED, ApiReply.JSON, ApiJson.write(task.status())));
+            Future<RedrivePlan> current = request.dryRun() || hasCountedPlan
+                    ? plan(newScan(topic, selection, filter, caller), to, topicsId)
+                    : Future.succeededFuture();
+            return current.compose(RequestScope.carry(plan -> {
+                if (hasCountedPlan) {
+                    PlanId.require(
+                            request, "a topic, or what can be redriven from " + topic.name() + ",", plan.planId());
+                }
+                if (request.dryRun()) {
+                    return Future.succeededFuture(ApiReply.ok(plan));
+                }
+                return selection.isChosen()
+                        ? redriveNow(topic, selection, filter, to).map(ApiReply::ok)
+                        : tasks.begin(topic, RedriveTask.begin(selection, to, rate, clock.getAsLong()))
+                                .map(task -> new ApiReply(ACCEPTED, ApiReply.JSON, ApiJson.write(task.status())));
+            }));
         });
     }
 
@@ -268,8 +276,8 @@ final class DeadLetterResource {
                 + (others > 0 ? " The same request has " + Amounts.count(others, "other failure") + "." : "");
     }
 
-    /** Returns the record count per destination, and the groups that consume there. */
-    private Future<RedrivePlan> plan(DeadLetterScan newScan, RedriveDestination to, String planId) {
+    /** Returns the record count per destination, and the groups that consume there. The ID of a complete plan covers these counts. */
+    private Future<RedrivePlan> plan(DeadLetterScan newScan, RedriveDestination to, String topicsId) {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
         long[] count = {0};
@@ -295,7 +303,7 @@ final class DeadLetterResource {
                                 copies(copies, readers),
                                 failures,
                                 ends,
-                                planId)));
+                                newScan.isExhausted() ? PlanId.of(topicsId, groups, copies) : topicsId)));
     }
 
     private static List<RedrivePlan.InPlace> inPlace(Map<String, Long> byGroup) {

@@ -22,6 +22,7 @@ import io.millrace.feature.queues.http.model.GroupDlqResult;
 import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -85,6 +86,7 @@ final class GroupDeadLetterResource {
                         "Sends records to a group's DLQ and advances its committed offset past them")
                 .description(
                         "For a share group, the records must be pending. They are archived, which unblocks their keys.")
+                .query(PlanId.PARAMETER)
                 .destructive()
                 .via(forwarded.toOwner("group-dead-letters", this::coordinator, TIMEOUT_MS))
                 .handle(GroupDlqRequest.class, GroupDlqResult.class, this::dispatch);
@@ -138,6 +140,7 @@ final class GroupDeadLetterResource {
     private Future<GroupDlqResult> write(ApiRequest request, GroupDlqRequest body, boolean share) {
         String groupId = request.pathParameter("group");
         TopicRegistration topic = topics.requireExisting(body.topic());
+        PlanId.verify(request, "topic " + topic.name(), topic.id());
         int partition = body.partition();
         if (partition >= topic.partitions().size()) {
             throw new RequestRejectedException(
@@ -197,7 +200,13 @@ final class GroupDeadLetterResource {
             TreeSet<Long> missing = new TreeSet<>(requested);
             missing.removeAll(found);
             return new GroupDlqResult(
-                    dryRun, target.groupId(), config.topic(), found.size(), List.copyOf(missing), committed);
+                    dryRun,
+                    target.groupId(),
+                    config.topic(),
+                    found.size(),
+                    List.copyOf(missing),
+                    committed,
+                    PlanId.of(target.topic().id()));
         });
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.model;
 
+import io.millrace.http.PlanId;
 import io.millrace.http.json.Doc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ public record GroupDlqResult(
         String deadLetterTopic,
         long records,
         @Doc("The requested offsets that have no record") List<Long> missing,
-        Committed committed) {
+        Committed committed,
+        @Doc(PlanId.FIELD) String planId) {
     /** The group's committed offset, or null if it has none. */
     public record Committed(@Nullable Long before, @Nullable Long after) {}
 }
