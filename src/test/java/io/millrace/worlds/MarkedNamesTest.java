@@ -104,6 +104,8 @@ class MarkedNamesTest {
             plant();
             plantInFeatures(home);
             Await.untilAsserted("the marked names are reported", () -> {
+                // Only a recent write makes a partition hot, however long the steps above took.
+                operator("POST", "/api/v1/topics/zqx-topic/records", "1");
                 assertThat(read(World.OPERATOR, "/admin/alerts")).contains("zqx-group", "zqx-topic-0");
                 assertThat(read(World.OPERATOR, "/metrics")).contains("zqx-group", "zqx-topic");
                 // Only recent traffic counts, and planting can take a while.
