@@ -297,7 +297,10 @@ public final class ProduceCommand implements Callable<Integer> {
 
     /** Also states where to continue after Ctrl-C or SIGTERM. */
     private long sendAll(SendTracker tracker, SendTracker.Input input) {
-        Thread onSignal = new Thread(() -> console.printErr("millrace: Interrupted. " + tracker.interrupt()));
+        Thread onSignal = new Thread(() -> {
+            console.printErr("millrace: Interrupted. Waiting for the acknowledgments of the records that were sent.");
+            console.printErr("millrace: " + tracker.interrupt());
+        });
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
             return tracker.sendAll(input);

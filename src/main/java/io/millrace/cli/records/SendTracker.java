@@ -38,7 +38,9 @@ final class SendTracker {
 
     private static final long PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long FLUSH_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final Duration INTERRUPT_GRACE = Duration.ofSeconds(2);
+
+    /** Longer than a full {@link SendWindow} takes. */
+    private static final long INTERRUPT_GRACE_MS = 5_000;
 
     private final Producer<byte[], byte[]> producer;
     private final int batchLimitBytes;
@@ -223,7 +225,7 @@ final class SendTracker {
             // A batch that is not full could otherwise linger for as long as the user has configured.
             if ((untilEmpty || System.nanoTime() - sinceNanos >= FLUSH_AFTER_NANOS)
                     && (flusher == null || !flusher.isAlive())) {
-                flusher = Thread.ofPlatform().daemon().name("send-flush").start(producer::flush);
+                flusher = startFlush();
             }
             hasWaited = true;
             awaited = oldest;
@@ -231,6 +233,14 @@ final class SendTracker {
                 LockSupport.parkNanos(PARK_NANOS);
             }
         }
+    }
+
+    private Thread startFlush() {
+        return Thread.ofPlatform().daemon().name("send-flush").start(producer::flush);
+    }
+
+    private long throttleMs() {
+        return ClientMetrics.max(producer.metrics(), "produce-throttle-time-max");
     }
 
     private void watch() {
@@ -245,11 +255,7 @@ final class SendTracker {
     }
 
     private synchronized void check() {
-        if (obstacle(true) != null
-                && watch.hasTimedOut(
-                        results.stored(),
-                        ClientMetrics.max(producer.metrics(), "produce-throttle-time-max"),
-                        hasWaited)) {
+        if (obstacle(true) != null && watch.hasTimedOut(results.stored(), throttleMs(), hasWaited)) {
             abandon();
             // The input ends early even if the last acknowledgment has just arrived.
             firstFailure = Objects.requireNonNullElseGet(firstFailure, watch::timeout);
@@ -268,11 +274,22 @@ final class SendTracker {
         return isStopping;
     }
 
-    /** Stops for good because the process is exiting, and returns where to continue. The command's thread then reports nothing. */
+    /**
+     * Stops for good because the process is exiting, and returns where to continue. It waits while acknowledgments arrive, so that no
+     * record is left in doubt. The command's thread then reports nothing.
+     */
     synchronized String interrupt() {
         isExiting = true;
         isStopping = true;
-        producer.close(INTERRUPT_GRACE);
+        startFlush();
+        long lastStored = results.stored();
+        long silentMs = 0;
+        while (obstacle(true) != null && silentMs < INTERRUPT_GRACE_MS + throttleMs()) {
+            silentMs = results.stored() > lastStored ? 0 : silentMs + TimeUnit.NANOSECONDS.toMillis(PARK_NANOS);
+            lastStored = results.stored();
+            LockSupport.parkNanos(PARK_NANOS);
+        }
+        producer.close(Duration.ZERO);
         abandon();
         return results.summary();
     }

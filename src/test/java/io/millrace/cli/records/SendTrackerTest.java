@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.SystemClock;
+import io.millrace.testkit.Await;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
@@ -35,14 +37,18 @@ class SendTrackerTest {
                 }
             };
 
-    /** Sends the lines 1 to 5, and then lets the broker respond. */
-    private long sendFive(long timeoutMs, Runnable responses) {
-        SendTracker tracker = new SendTracker(
+    private SendTracker tracker(long timeoutMs) {
+        return new SendTracker(
                 producer,
                 1 << 20,
                 new SendWindow(SystemClock.INSTANCE),
                 new SendWatch(timeoutMs, Optional::empty, warning -> {}, progress -> {}),
                 new SendResults(Optional.empty()));
+    }
+
+    /** Sends the lines 1 to 5, and then lets the broker respond. */
+    private long sendFive(long timeoutMs, Runnable responses) {
+        SendTracker tracker = tracker(timeoutMs);
         return tracker.sendAll(() -> {
             synchronized (tracker) { // Keeps the watch from timing out first.
                 for (int line = 1; line <= 5; line++) {
@@ -70,6 +76,21 @@ class SendTrackerTest {
                 }))
                 .hasMessageContainingAll("line 2", "no key", "Produced 3 records.", "--lines 2-3,6- ")
                 .hasMessageNotContaining("unacknowledged");
+    }
+
+    @Test
+    void anInterruptWaitsForTheRecordsThatWereSent() throws Exception {
+        SendTracker tracker = tracker(Integer.MAX_VALUE);
+        tracker.send(new ProducerRecord<>("orders", new byte[1]), 1);
+        tracker.send(new ProducerRecord<>("orders", new byte[1]), 2);
+        FutureTask<String> summary = new FutureTask<>(tracker::interrupt);
+
+        Thread hook = Thread.ofPlatform().start(summary);
+        Await.until("the interrupt waits", () -> hook.getState() == Thread.State.TIMED_WAITING);
+        producer.completeNext();
+        producer.completeNext();
+
+        assertThat(summary.get()).contains("Produced 2 records.", "--lines 3- ").doesNotContain("unacknowledged");
     }
 
     @Test
