@@ -20,6 +20,13 @@ public final class ExecuteOption {
 
     /** Returns the last line of a dry run. */
     public String hint() {
-        return change.dryRun() ? ChangeRunner.DRY_RUN_NOTE : "Nothing was changed. Add --execute to apply this plan.";
+        return hint("");
+    }
+
+    /** Also names the arguments that limit the change to the plan, each after a space. */
+    public String hint(String bounds) {
+        return change.dryRun()
+                ? ChangeRunner.DRY_RUN_NOTE
+                : "Nothing was changed. Add --execute" + bounds + " to apply this plan.";
     }
 }

@@ -426,9 +426,13 @@ class HttpDeadLettersTest {
         assertThat(letters("cli", "")).hasSize(3);
         assertThat(command("dead-letter", "redrive", "dlq.cli", "0:0", "--execute"))
                 .contains("Redrove 1 record");
-        assertThat(command("dead-letter", "discard", "dlq.cli", "--all")).contains("2 records would be discarded");
+        assertThat(command("dead-letter", "discard", "dlq.cli", "--all"))
+                .contains("2 records would be discarded", "--execute --before 0:3 ");
+        assertThat(command("dead-letter", "redrive", "dlq.cli", "--all")).contains("--execute --before 0:3 ");
+        assertThat(command("dead-letter", "discard", "dlq.cli", "--all", "--execute", "--before", "0:2"))
+                .contains("Discarded 1 record");
         assertThat(command("dead-letter", "discard", "dlq.cli", "--all", "--execute"))
-                .contains("Discarded 2 records");
+                .contains("Discarded 1 record");
         assertThat(letters("cli", "")).isEmpty();
         for (String change : List.of("redrive", "discard")) {
             assertThat(command("dead-letter", change, "dlq.cli", "--all", "--execute"))

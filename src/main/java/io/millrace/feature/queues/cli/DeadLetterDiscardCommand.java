@@ -47,7 +47,10 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
             latest = http.node().post(path, remaining, DiscardResult.class);
             count += latest.records();
         } while (execute.enabled() && !latest.complete());
-        json.print(console, new DiscardResult(!execute.enabled(), count, latest.complete(), null, null), this::print);
+        json.print(
+                console,
+                new DiscardResult(!execute.enabled(), count, latest.complete(), latest.endOffsets(), null),
+                this::print);
         return ExitCode.OK;
     }
 
@@ -58,6 +61,8 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
         }
         String records = (result.complete() ? "" : "More than ") + DisplayFormat.count(result.records(), "record");
         console.printlnAndFlush(
-                execute.enabled() ? "Discarded " + records + "." : records + " would be discarded. " + execute.hint());
+                execute.enabled()
+                        ? "Discarded " + records + "."
+                        : records + " would be discarded. " + execute.hint(selection.boundsOf(result.endOffsets())));
     }
 }

@@ -5,6 +5,8 @@ import io.millrace.feature.queues.http.model.DlqOffset;
 import io.millrace.feature.queues.http.model.DlqSelection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,6 +34,22 @@ final class DeadLetterOptions {
 
     @Option(names = "--max", paramLabel = "n", description = "Maximum number of records to select.")
     private Optional<Long> max = Optional.empty();
+
+    @Option(
+            names = "--before",
+            paramLabel = "partition:offset",
+            split = ",",
+            description = "Select only records before these offsets, which a plan prints.")
+    private List<String> before = List.of();
+
+    /** Returns the argument that limits a later run to the records of a plan. */
+    String boundsOf(@Nullable List<DlqOffset> ends) {
+        return ends == null || ends.isEmpty() || isExplicit() || !before.isEmpty()
+                ? ""
+                : ends.stream()
+                        .map(end -> end.partition() + ":" + end.offset())
+                        .collect(Collectors.joining(",", " --before ", ""));
+    }
 
     String topic() {
         return topic;
@@ -62,7 +80,9 @@ final class DeadLetterOptions {
                 all,
                 again || isExplicit(),
                 max.map(limit -> limit - processed).orElse(null),
-                null);
+                before.isEmpty()
+                        ? null
+                        : before.stream().map(DeadLetterOptions::parse).toList());
     }
 
     private static DlqOffset parse(String record) {

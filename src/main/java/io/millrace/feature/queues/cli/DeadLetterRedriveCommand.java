@@ -86,7 +86,7 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
         }
         if (!execute.enabled()) {
             json.print(console, plan, this::print);
-            json.messages(console).printlnAndFlush(execute.hint());
+            json.messages(console).printlnAndFlush(execute.hint(selection.boundsOf(plan.endOffsets())));
             return ExitCode.OK;
         }
         print(plan);

@@ -31,8 +31,8 @@ public record DlqSelection(
         @JsonInclude(NON_NULL)
         @Nullable
         List<DlqOffset> endOffsets) {
-    /** Returns the selection without the records that a plan has not covered. */
+    /** Returns the selection without the records that a plan has not covered, unless it has bounds already. */
     public DlqSelection before(List<DlqOffset> plannedEnds) {
-        return new DlqSelection(records, filter, all, again, max, plannedEnds);
+        return new DlqSelection(records, filter, all, again, max, endOffsets == null ? plannedEnds : endOffsets);
     }
 }
