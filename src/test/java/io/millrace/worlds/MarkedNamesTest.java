@@ -161,6 +161,9 @@ class MarkedNamesTest {
                         "POST",
                         "/admin/alerts/mutes",
                         "{\"alert\":\"%s\",\"subject\":\"%s\"}".formatted(alert, subject)));
+        for (String route : List.of("/admin/brokers/1/configs", "/admin/resources")) {
+            assertThat(read(World.OPERATOR, route)).doesNotContain("poison:zqx-group");
+        }
         for (String route : List.of("/admin/alerts", "/admin/checklist")) {
             assertThat(read(World.OPERATOR, route)).contains("\"subject\":\"zqx-deleted\"");
             assertThat(read(World.CALLER, route))

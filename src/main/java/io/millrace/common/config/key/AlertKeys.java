@@ -37,7 +37,8 @@ final class AlertKeys {
                                 "",
                                 any(),
                                 "The alerts that are currently muted. The console and POST /admin/alerts/mutes update this"
-                                        + " config.")
+                                        + " config. It is hidden because it names topics and groups; use 'millrace alert list'.")
+                        .asSensitive()
                         .dynamic(),
                 broker(
                                 "alert.webhook.url",
