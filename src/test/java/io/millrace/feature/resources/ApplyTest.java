@@ -182,7 +182,10 @@ class ApplyTest {
         assertThat(byOther.out() + byOther.err()).contains("READ").doesNotContain("card-");
         assertThat(run(node, "ops", "export").out()).contains("***").doesNotContain("card-");
         assertThat(apply("ops", view.formatted("***")).out()).contains("No changes");
-        assertThat(apply("ops", current).out()).contains("No changes");
+        Run rightGuess = apply("ops", current, "--dry-run");
+        Run wrongGuess = apply("ops", view.formatted("key_text == \"card-3\""), "--dry-run");
+        assertThat(rightGuess.exitCode()).isEqualTo(wrongGuess.exitCode()).isEqualTo(byOther.exitCode());
+        assertThat(rightGuess.out() + rightGuess.err()).contains("READ").doesNotContain("No changes");
         Await.untilAsserted(
                 "the audit events",
                 () -> assertThat(Files.readAllLines(dir.resolve("first-audit.json")))

@@ -14,7 +14,6 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -24,7 +23,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,7 +103,9 @@ final class ConfigPlanner {
                 || !draft.admits(target, topic.line(), RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, name))) {
             return;
         }
-        ConfigDiff diff = diff(ConfigScope.TOPIC, knownOverrides(current.get(), topic), topic.configs());
+        // Comparing with a hidden filter would confirm a guess. An export has the placeholder, which changes nothing.
+        TopicRegistration shown = draft.image().views().shownTo(current.get(), draft.readableTopics());
+        ConfigDiff diff = diff(ConfigScope.TOPIC, shown.overrides(), topic.configs());
         if (diff.isEmpty()) {
             return;
         }
@@ -127,14 +127,6 @@ final class ConfigPlanner {
         } else {
             draft.add(change);
         }
-    }
-
-    /** An export can hide the filter of a view, and applying it must change nothing. */
-    private Map<String, String> knownOverrides(TopicRegistration current, Topic declared) {
-        boolean sameFilter = Objects.equals(
-                current.overrides().get(ViewRegistration.FILTER),
-                declared.configs().get(ViewRegistration.FILTER));
-        return (sameFilter ? current : draft.image().views().shownTo(current, draft.readableTopics())).overrides();
     }
 
     private void planGroups(Map<String, Configs> declared) {
