@@ -77,9 +77,8 @@ final class GroupFindings {
         Set<TopicPartition> known = affected.get(kind);
         boolean hasCommitted = check.sinceCommitMs().isPresent();
         return check.partitions().stream()
-                .filter(partition -> known == null
-                        ? !(hasCommitted && partition.isLagAssumed())
-                        : known.contains(partition.partition()));
+                .filter(partition -> known == null || known.contains(partition.partition()))
+                .filter(partition -> !(hasCommitted && partition.isLagAssumed()));
     }
 
     /** The failures that an earlier coordinator has counted are over only when the group makes progress. */

@@ -59,6 +59,25 @@ class CoordinatorChangeTest {
     }
 
     @Test
+    void aPartitionThatIsNeverCommittedDoesNotKeepAnAlertForever() {
+        group.produceRate = second -> 0;
+        group.stuckPartition = 2;
+        group.produce(100);
+        group.run(60);
+        group.moveCoordinator();
+        group.running = false;
+        group.produceFirst(0, 200);
+        group.run(300);
+        GroupAlert stopped = new GroupAlert(Kind.NO_OWNER, "app", "", 0);
+        assertThat(group.raised).extracting(GroupAlert::kind).contains(Kind.NO_OWNER);
+
+        group.running = true;
+        group.run(120);
+
+        assertThat(group.keepsFiring(stopped)).isFalse();
+    }
+
+    @Test
     void keepsAPoisonMessageWhileTheGroupMakesNoProgress() {
         GroupAlert poison = new GroupAlert(Kind.POISON, "app", "", 0);
         raise(Kind.STANDSTILL);
