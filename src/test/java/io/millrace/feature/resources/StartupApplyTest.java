@@ -87,6 +87,16 @@ class StartupApplyTest {
                             .send("GET", "/admin/topics", "", "", login("the-first-password"))
                             .status())
                     .isEqualTo(401);
+
+            Files.writeString(dir.resolve("secret"), "the-second-password");
+
+            Await.until(
+                    "the next attempt has read the corrected secret",
+                    Await.PATIENCE,
+                    () -> node.http()
+                            .send("GET", "/admin/alerts", "", "", login("the-second-password"))
+                            .body(),
+                    alerts -> alerts.contains("\"alerts\"") && !alerts.contains("resources_not_applied"));
         }
     }
 

@@ -1,5 +1,9 @@
 package io.millrace.feature.resources.runtime;
 
+import io.millrace.feature.resources.yaml.InvalidFileException;
+import io.millrace.feature.resources.file.LocalFile;
+import java.util.function.Supplier;
+import java.nio.file.Path;
 import io.millrace.common.Backoff;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.config.ClusterConfig;
@@ -42,8 +46,8 @@ import org.slf4j.LoggerFactory;
 public final class StartupApply implements AlertSource {
     private static final Logger log = LoggerFactory.getLogger(StartupApply.class);
     private static final String API = "start --apply";
-    private static final Backoff BACKOFF = new Backoff(250, 5_000);
-    private static final long BACKOFF_AFTER_ERROR_MS = 60_000;
+    private static final Backoff BACKOFF = new Backoff(250, 60_000);
+    private static final long MAX_BACKOFF_WHILE_WAITING_MS = 5_000;
     private static final long PROGRESS_INTERVAL_MS = 5_000;
     private static final int MAX_LOGGED = 100;
     private static final Set<Reason> PERMANENT = Set.of(
@@ -60,11 +64,12 @@ public final class StartupApply implements AlertSource {
     private final Planner planner;
     private final Applier applier;
     private final String file;
-    private final Declaration declaration;
     private final AuditedCaller self;
 
+    private Declaration declaration;
     private Predicate<Target> pending = target -> true;
     private Set<String> logged = Set.of();
+    private List<String> readErrors = List.of();
     private int applied;
     private boolean isDataDisposable;
     private long backoffMs = BACKOFF.initialMs();
@@ -89,10 +94,14 @@ public final class StartupApply implements AlertSource {
 
     /** Makes an attempt, and schedules the next one if anything remains. The future never fails. */
     public Future<Void> attempt() {
-        return worker.run(this::applyPending)
+        return attempt(this::applyPending);
+    }
+
+    private Future<Void> attempt(Supplier<Optional<Long>> work) {
+        return worker.run(work)
                 .otherwise(this::afterFailure)
                 .onSuccess(retryMs -> retryMs.filter(delay -> !worker.isStopped())
-                        .ifPresent(delay -> broker.vertx().setTimer(delay, timer -> attempt())))
+                        .ifPresent(delay -> broker.vertx().setTimer(delay, _ -> attempt(this::retry))))
                 .mapEmpty();
     }
 
@@ -107,15 +116,30 @@ public final class StartupApply implements AlertSource {
         });
     }
 
+    /** The file, or a secret that it refers to, may have been corrected since the last attempt. */
+    private Optional<Long> retry() {
+        try {
+            declaration = LocalFile.read(Path.of(file), System.getenv()).declaration();
+            readErrors = List.of();
+        } catch (InvalidFileException invalid) {
+            List<String> errors = invalid.messages(file);
+            if (!errors.equals(readErrors)) {
+                log.warn("Retrying with the last valid version of {}: {}", file, String.join(" ", errors));
+            }
+            readErrors = errors;
+        }
+        return applyPending();
+    }
+
     private Optional<Long> afterFailure(Throwable failure) {
         if (!(failure instanceof RequestRejectedException)) {
             log.error("Failed to apply {}. Retrying in a minute.", file, failure);
-            return Optional.of(BACKOFF_AFTER_ERROR_MS);
+            return Optional.of(BACKOFF.maxMs());
         }
         if (!worker.isStopped()) {
             log.info("Cannot apply {} yet: {}", file, failure.getMessage());
         }
-        return Optional.of(BACKOFF.maxMs());
+        return Optional.of(MAX_BACKOFF_WHILE_WAITING_MS);
     }
 
     /** Returns the delay until the next attempt; empty if the cluster matches the file. */
@@ -142,7 +166,7 @@ public final class StartupApply implements AlertSource {
         }
         backoffMs = BACKOFF.nextMs(backoffMs);
         boolean canChangeSoon = errors.isEmpty() || errors.stream().anyMatch(this::isTemporary);
-        return Optional.of(canChangeSoon ? backoffMs : BACKOFF_AFTER_ERROR_MS);
+        return Optional.of(canChangeSoon ? Math.min(backoffMs, MAX_BACKOFF_WHILE_WAITING_MS) : backoffMs);
     }
 
     private Plan plan() {
