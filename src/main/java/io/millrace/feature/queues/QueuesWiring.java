@@ -1,5 +1,6 @@
 package io.millrace.feature.queues;
 
+import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
 import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.InternalTopicCodec;
@@ -185,7 +186,7 @@ final class QueuesWiring implements BrokerFeature {
                         http.readOnlyError(),
                         http.services().staleAclError())
                 .addTo(routes);
-        new DeadLetterRoutes(
+        DeadLetterRoutes dlqs = new DeadLetterRoutes(
                         new DeadLetterRoutes.Dependencies(
                                 broker.vertx(),
                                 broker.clock(),
@@ -206,8 +207,10 @@ final class QueuesWiring implements BrokerFeature {
                                 http.validation(),
                                 http.forwarded(),
                                 http.brokers()),
-                        unresolved)
-                .addTo(routes);
+                        unresolved);
+        dlqs.addTo(routes);
+        DeliveryLimitAlerts deliveryLimits = started().deadLetters().deliveryLimits();
+        broker.vertx().setPeriodic(ALERT_CHECK_MS, _ -> deliveryLimits.clearResolved(dlqs::isResolved));
         TimedWait.await("the queue request handlers to start", routed.serve());
     }
 

@@ -1,5 +1,8 @@
 package io.millrace.http.alert;
 
+import io.millrace.coordinator.group.monitor.GroupAlert;
+import io.millrace.metadata.DlqSources;
+import java.time.Duration;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.InternalTopics;
@@ -124,8 +127,7 @@ final class Observation {
                                     each -> !each.hasLeader() && each.replicas().size() > 1);
             return isHidden ? Optional.empty() : Optional.of(new Watchers("metadata", false, 0));
         }
-        boolean isDeleted = deletedGroups.contains(alert.getString("group", "")) && !AlertKinds.isOfCoordinator(kind);
-        long detectionMs = (isDeleted ? AlertKinds.FIRST_CHECKS : AlertKinds.detectionTime(kind, afterMs)).toMillis();
+        long detectionMs = detectionTime(kind, alert.getString("group", "")).toMillis();
         if (AlertKinds.isOfPeers(kind)) {
             return image.brokers().values().stream().allMatch(BrokerRegistration::active)
                     ? leadersOf(List.of()).map(id -> new Watchers(id, true, detectionMs))
@@ -142,6 +144,27 @@ final class Observation {
         return !topic.equals(ALL_TOPICS) && image.topic(topic).isEmpty()
                 ? Optional.of(new Watchers("deleted", false, 0))
                 : leaders(topic).map(id -> new Watchers(id, true, detectionMs));
+    }
+
+    /** An event that a restart has forgotten need not last for its time if nothing is left of it. */
+    private Duration detectionTime(String kind, String group) {
+        if (deletedGroups.contains(group) && !AlertKinds.isOfCoordinator(kind)) {
+            return AlertKinds.FIRST_CHECKS;
+        }
+        return kind.equals(GroupAlert.Kind.DELIVERY_LIMIT.label()) && hasResolvedDlq(group)
+                ? AlertKinds.usualDetectionTime(afterMs)
+                : AlertKinds.detectionTime(kind, afterMs);
+    }
+
+    private boolean hasResolvedDlq(String group) {
+        String dlq = DlqSources.dlqOf(image, group);
+        return image.topic(dlq).isPresent()
+                && reports.stream()
+                        .noneMatch(report -> switch (Alerts.kind(report)) {
+                            case "failed_jobs" -> dlq.equals(report.getString("topic"));
+                            case "dead-letters", "dead-letter-flood" -> group.equals(report.getString("group"));
+                            default -> false;
+                        });
     }
 
     private boolean isHiddenByAnother(JsonObject alert) {

@@ -105,6 +105,10 @@ class FailedJobsTest {
         String queue = create("outage", "mailers", 3);
         fail(queue, "release", 15, JsonObject.of("delay_ms", 0, "reason", "timeout"));
         List<JsonObject> failed = awaitFailed(queue, 3);
+        Await.untilAsserted(
+                "the alert is listed",
+                () -> assertThat(http.get("/admin/alerts").body())
+                        .contains("3 records of group mailers", "dlq.queue.mailers"));
 
         Answer redriven = http.post(queue + "redrive", "{\"all\":true}");
 
@@ -123,9 +127,8 @@ class FailedJobsTest {
         assertThat(http.get("/metrics").body())
                 .contains("millrace_share_delivery_limit_records_total{group=\"mailers\"} 3");
         Await.untilAsserted(
-                "the alert is listed",
-                () -> assertThat(http.get("/admin/alerts").body())
-                        .contains("3 records of group mailers", "dlq.queue.mailers"));
+                "the alert ends",
+                () -> assertThat(http.get("/admin/alerts").body()).doesNotContain("3 records of group mailers"));
         assertThat(http.get("/topics/dlq.queue.mailers").body()).contains("dlq.redrive");
         assertThat(http.get("/admin/topics/dlq.queue.mailers")
                         .json()

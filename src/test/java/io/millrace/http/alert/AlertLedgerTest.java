@@ -180,6 +180,19 @@ class AlertLedgerTest {
     }
 
     @Test
+    void theDeliveryLimitEndsAfterARestartOnceItsDlqIsResolved() {
+        change(new MetadataChange.GroupConfigChanged("mailers", Map.of("errors.deadletterqueue.topic.name", "dlq")));
+        JsonObject failed = alert("failed_jobs", "broker", 2, "topic", "dlq");
+        run(5, failed, alert("delivery-limit", "broker", 2, "group", "mailers"));
+
+        register(2, State.ACTIVE);
+
+        assertThat(run(30)).hasSize(2);
+        assertThat(run(600, failed)).hasSize(2);
+        assertThat(run(5)).isEmpty();
+    }
+
+    @Test
     void anEventEndsWithItsGroup() {
         run(5, alert("delivery-limit", "broker", 2, "group", "mailers"));
         register(2, State.ACTIVE);

@@ -50,6 +50,10 @@ public final class RaisedAlerts {
         }
     }
 
+    public boolean isActive(Kind kind, String groupId) {
+        return active.containsKey(new AlertKey(kind, groupId));
+    }
+
     List<GroupAlert> active() {
         return List.copyOf(active.values());
     }

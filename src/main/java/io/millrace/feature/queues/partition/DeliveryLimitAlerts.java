@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.partition;
 
+import java.util.function.Function;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
@@ -24,13 +25,16 @@ import java.util.stream.Stream;
 
 /**
  * Counts the records that reach the delivery limit on this broker, and raises an alert for their group until none has for an
- * hour, or its queues are deleted. The alert outlives the group's state on this broker. Thread-safe because a group's entry changes atomically.
+ * hour, they have left its DLQ, or its queues are deleted. The alert outlives the group's state on this broker. Thread-safe because a group's entry changes atomically.
  */
 public final class DeliveryLimitAlerts implements MetricsSource {
     /** Attempts that were all used within this time cannot outlast an outage. */
     static final long QUICK_MS = 30_000;
 
     static final long ALERT_MS = 3_600_000;
+
+    /** The time for a record to reach the DLQ, or for its write to fail. */
+    static final long DLQ_WRITE_MS = 10_000;
 
     /** Further groups share one counter and one alert, under an empty name. */
     private static final int MAX_GROUPS = 1_000;
@@ -44,12 +48,13 @@ public final class DeliveryLimitAlerts implements MetricsSource {
      *
      * @param alerted the records since the alert was raised; 0 without an alert
      * @param queues one partition of each topic that those records are from
+     * @param dlq the topic that gets all of those records; empty if one has been dropped, or has gone to another
      */
-    private record Count(long total, long alerted, long latestMs, boolean quickly, List<ShareKey> queues) {
-        static final Count NONE = new Count(0, 0, 0, false, List.of());
+    private record Count(long total, long alerted, long latestMs, boolean quickly, List<ShareKey> queues, String dlq) {
+        static final Count NONE = new Count(0, 0, 0, false, List.of(), "");
 
         Count withoutAlert() {
-            return new Count(total, 0, latestMs, false, List.of());
+            return new Count(total, 0, latestMs, false, List.of(), "");
         }
 
         List<ShareKey> queuesWith(ShareKey key) {
@@ -67,6 +72,7 @@ public final class DeliveryLimitAlerts implements MetricsSource {
     void count(ShareKey key, ShareConfig config, TopicPartition source, long first, long last, boolean quickly) {
         String groupId = key.groupId();
         long records = last - first + 1;
+        String dlq = config.deadLetters().isEnabled() ? config.deadLetters().topic() : "";
         groups.compute(groups.size() < MAX_GROUPS || groups.containsKey(groupId) ? groupId : "", (name, known) -> {
             Count before = Objects.requireNonNullElse(known, Count.NONE);
             Count count = new Count(
@@ -74,7 +80,8 @@ public final class DeliveryLimitAlerts implements MetricsSource {
                     before.alerted() + records,
                     clock.monotonicMs(),
                     before.quickly() || quickly,
-                    name.isEmpty() ? List.of() : before.queuesWith(key));
+                    name.isEmpty() ? List.of() : before.queuesWith(key),
+                    !name.isEmpty() && (before.alerted() == 0 || before.dlq().equals(dlq)) ? dlq : "");
             alerts.raise(
                     Kind.DELIVERY_LIMIT, name, message(groupId, config, count, "offset " + last + " of " + source));
             return count;
@@ -121,6 +128,26 @@ public final class DeliveryLimitAlerts implements MetricsSource {
                                 clearIfUnchanged(group, count);
                             }
                         });
+            }
+        });
+    }
+
+    /**
+     * Clears the alerts of groups whose records have been redriven or discarded. Call it periodically.
+     *
+     * @param isResolved whether a DLQ is known to have no recent unresolved record
+     */
+    public void clearResolved(Function<String, Future<Boolean>> isResolved) {
+        groups.forEach((group, count) -> {
+            boolean isWritten = clock.monotonicMs() - count.latestMs() >= DLQ_WRITE_MS
+                    && !alerts.isActive(Kind.DEAD_LETTERS, group)
+                    && !alerts.isActive(Kind.DEAD_LETTER_FLOOD, group);
+            if (!count.dlq().isEmpty() && isWritten) {
+                isResolved.apply(count.dlq()).onSuccess(resolved -> {
+                    if (resolved) {
+                        clearIfUnchanged(group, count);
+                    }
+                });
             }
         });
     }

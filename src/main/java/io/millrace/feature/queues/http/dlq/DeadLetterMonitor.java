@@ -46,6 +46,15 @@ record DeadLetterMonitor(DeadLetterRoutes.Dependencies broker, DeadLetterTopicLo
                 .map(counts);
     }
 
+    /** Returns whether a DLQ, which any broker may lead, exists and raises no alert. */
+    Future<Boolean> isResolved(String name) {
+        return broker.cluster()
+                .image()
+                .topic(name)
+                .map(dlq -> count(dlq).map(count -> count.recent().records() == 0))
+                .orElseGet(() -> Future.succeededFuture(false));
+    }
+
     private Future<Count> count(TopicRegistration dlq) {
         return views.openCount(dlq).compose(open -> {
             if (open.records() == 0) {

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.vertx.core.Future;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
@@ -24,6 +25,7 @@ import io.vertx.core.WorkerExecutor;
 /** Assembles the DLQ routes. Confined to broker startup. */
 public final class DeadLetterRoutes {
     private final DeadLetterViews views;
+    private final DeadLetterMonitor monitor;
     private final DeadLetterResource resource;
     private final GroupDeadLetterResource ofGroups;
     private final FailedJobResource ofQueues;
@@ -87,7 +89,8 @@ public final class DeadLetterRoutes {
                         reads)
                 .start();
         this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
-        new DeadLetterMonitor(ports, topics, views).start(unresolved);
+        this.monitor = new DeadLetterMonitor(ports, topics, views);
+        monitor.start(unresolved);
         this.ofGroups = new GroupDeadLetterResource(
                 topics,
                 ports.topics(),
@@ -114,6 +117,11 @@ public final class DeadLetterRoutes {
                 deadLetterScanRequests,
                 new QueueRedrives(ports, reads, ledger, deadLetterScanRequests, tasks, resource),
                 topics);
+    }
+
+    /** Returns whether a DLQ exists, and has no unresolved record that failed recently. */
+    public Future<Boolean> isResolved(String dlq) {
+        return monitor.isResolved(dlq);
     }
 
     public void addTo(RouteTable.Builder routes) {
