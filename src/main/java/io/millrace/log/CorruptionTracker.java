@@ -152,6 +152,7 @@ public final class CorruptionTracker {
     public void checkFiles() throws IOException {
         state.failIfClosed();
         fileCheckRequested = false;
+        LogSegment active = state.segments().active();
         for (LogSegment segment : state.segments().list()) {
             Optional<String> fault = fileError(segment.records());
             if (fault.isEmpty() && state.manifest().hasShortIndexFile(segment)) {
@@ -166,7 +167,9 @@ public final class CorruptionTracker {
                 }
                 return; // Later segments are truncated with it.
             }
-            segment.expireVerification(state.nowMs());
+            if (segment != active) {
+                segment.expireVerification(state.nowMs());
+            }
         }
     }
 

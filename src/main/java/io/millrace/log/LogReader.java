@@ -104,7 +104,7 @@ final class LogReader {
                 segment.records(), RecentBatches.position(place), sizeBytes, RecentBatches.sizeBytes(place)));
     }
 
-    /** Verifies bytes that this process has neither written nor verified recently. */
+    /** Verifies bytes that this process did not write before serving them for the first time. */
     private Outcome<RecordSlice> openVerifiedSlice(
             LogSegment segment, long offset, long place, int sizeBytes, int limit) throws IOException {
         int position = RecentBatches.position(place);

@@ -79,7 +79,7 @@ public final class LogScrub {
         }
     }
 
-    /** The most recent appends to the active segment are skipped. */
+    /** Data that this process appended to the active segment is skipped until the segment is sealed. */
     private int endOf(LogSegment segment) {
         boolean active = state.segments().active() == segment;
         VerifiedRange checked = segment.verified();

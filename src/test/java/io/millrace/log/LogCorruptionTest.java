@@ -108,23 +108,11 @@ class LogCorruptionTest {
         log.log().corruption().checkFiles();
         flip(log.partitionDirectory().resolve(SEGMENT_45), 100);
 
-        log.clock.advanceMs(30_000);
+        log.clock.advanceMs(3_600_000);
         log.log().corruption().checkFiles();
 
         assertThat(readable(45)).isEmpty();
         assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(45);
-    }
-
-    @Test
-    void theActiveSegmentIsCheckedAgainOnceItMayHaveLeftThePageCache() throws IOException {
-        log.log().corruption().checkFiles();
-        flip(log.partitionDirectory().resolve("00000000000000000180.log"), 100);
-
-        log.clock.advanceMs(30_000);
-        log.log().corruption().checkFiles();
-
-        assertThat(readable(180)).isEmpty();
-        assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(180);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.millrace.feature.queues;
 
-import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
 import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.InternalTopicCodec;
@@ -31,6 +30,7 @@ import io.millrace.feature.queues.http.share.ReadOnlyShareService;
 import io.millrace.feature.queues.http.share.ShareConsumerType;
 import io.millrace.feature.queues.http.share.ShareGroupResource;
 import io.millrace.feature.queues.kafka.ShareApis;
+import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
 import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.routing.RoutedShares;
@@ -187,27 +187,27 @@ final class QueuesWiring implements BrokerFeature {
                         http.services().staleAclError())
                 .addTo(routes);
         DeadLetterRoutes dlqs = new DeadLetterRoutes(
-                        new DeadLetterRoutes.Dependencies(
-                                broker.vertx(),
-                                broker.clock(),
-                                http.scanWorkers(),
-                                http.memory(),
-                                cluster,
-                                started().deadLetters().topics(),
-                                started().deadLetters().writer(),
-                                http.mutatingServices().groups(),
-                                coordination.states(),
-                                http.services().coordinators(),
-                                http.reads(),
-                                http.offsets(),
-                                routed,
-                                leaders,
-                                codec,
-                                http.producer(),
-                                http.validation(),
-                                http.forwarded(),
-                                http.brokers()),
-                        unresolved);
+                new DeadLetterRoutes.Dependencies(
+                        broker.vertx(),
+                        broker.clock(),
+                        http.scanWorkers(),
+                        http.memory(),
+                        cluster,
+                        started().deadLetters().topics(),
+                        started().deadLetters().writer(),
+                        http.mutatingServices().groups(),
+                        coordination.states(),
+                        http.services().coordinators(),
+                        http.reads(),
+                        http.offsets(),
+                        routed,
+                        leaders,
+                        codec,
+                        http.producer(),
+                        http.validation(),
+                        http.forwarded(),
+                        http.brokers()),
+                unresolved);
         dlqs.addTo(routes);
         DeliveryLimitAlerts deliveryLimits = started().deadLetters().deliveryLimits();
         broker.vertx().setPeriodic(ALERT_CHECK_MS, _ -> deliveryLimits.clearResolved(dlqs::isResolved));

@@ -1,14 +1,14 @@
 package io.millrace.http.alert;
 
 import io.millrace.coordinator.group.monitor.GroupAlert;
-import io.millrace.metadata.DlqSources;
-import java.time.Duration;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -159,12 +159,11 @@ final class Observation {
     private boolean hasResolvedDlq(String group) {
         String dlq = DlqSources.dlqOf(image, group);
         return image.topic(dlq).isPresent()
-                && reports.stream()
-                        .noneMatch(report -> switch (Alerts.kind(report)) {
-                            case "failed_jobs" -> dlq.equals(report.getString("topic"));
-                            case "dead-letters", "dead-letter-flood" -> group.equals(report.getString("group"));
-                            default -> false;
-                        });
+                && reports.stream().noneMatch(report -> switch (Alerts.kind(report)) {
+                    case "failed_jobs" -> dlq.equals(report.getString("topic"));
+                    case "dead-letters", "dead-letter-flood" -> group.equals(report.getString("group"));
+                    default -> false;
+                });
     }
 
     private boolean isHiddenByAnother(JsonObject alert) {

@@ -30,11 +30,8 @@ public final class LogSegment {
     private static final long UNKNOWN_TIMESTAMP = Long.MIN_VALUE;
     private static final long NEVER = Long.MIN_VALUE;
 
-    /**
-     * How long bytes are served without being verified again. For that long after a write or a read, they are assumed to be in the
-     * page cache. Afterward they may come from the disk, which can corrupt them at any time.
-     */
-    private static final long VERIFICATION_TTL_MS = 30_000;
+    /** How long verified bytes are served without being verified again. Data on disk can become corrupt at any time. */
+    private static final long VERIFICATION_TTL_MS = 3_600_000;
 
     private final long baseOffset;
     private final SegmentFile records;
@@ -56,12 +53,9 @@ public final class LogSegment {
     private volatile boolean compactionOutput;
 
     /**
-     * When the current {@link #verified} period started, or {@link #NEVER} before the first one. Owner only.
+     * When the current {@link #verified} period of a sealed segment started, or {@link #NEVER} while active. Owner only.
      */
     private long verifiedSinceMs = NEVER;
-
-    /** The size at that time. Later bytes stay trusted for another period, so that hot reads never verify. Owner only. */
-    private int periodStartBytes;
 
     /** The largest timestamp of the batches registered since {@link #activate}. Owner only. */
     private long indexedMaxTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -103,17 +97,16 @@ public final class LogSegment {
     }
 
     /**
-     * Expires old verifications, so that the bytes are verified again when read. Called periodically by the owner.
+     * Expires old verifications, so that the bytes are verified again when read. Called periodically by the owner on
+     * sealed segments.
      */
     public void expireVerification(long nowMs) {
-        if (verifiedSinceMs != NEVER && nowMs >= verifiedSinceMs) {
-            if (nowMs - verifiedSinceMs < VERIFICATION_TTL_MS) {
-                return;
-            }
-            verified = new VerifiedRange(Math.max(periodStartBytes, verified.preexistingBytes()));
+        if (verifiedSinceMs == NEVER || nowMs < verifiedSinceMs) {
+            verifiedSinceMs = nowMs;
+        } else if (nowMs - verifiedSinceMs >= VERIFICATION_TTL_MS) {
+            verifiedSinceMs = nowMs;
+            verified = new VerifiedRange(records.sizeBytes());
         }
-        verifiedSinceMs = nowMs;
-        periodStartBytes = records.sizeBytes();
     }
 
     /** Returns the time from which the age of an active segment without timestamps is measured. Owner only. */
@@ -151,6 +144,7 @@ public final class LogSegment {
 
     /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #indexBatch}. */
     public void activate() {
+        verifiedSinceMs = NEVER;
         recent = records.sizeBytes() == 0 ? RecentBatches.EMPTY_SEGMENT : RecentBatches.NONE_CACHED;
         setMaxTimestamp(RecordBatch.NO_TIMESTAMP, baseOffset);
         firstTimestampMs = RecordBatch.NO_TIMESTAMP;

@@ -3,8 +3,8 @@ package io.millrace.log.segment;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tracks which bytes of a segment file are known to be intact: those that this process wrote recently, and pre-existing
- * bytes that have been verified since this tracker was created.
+ * Tracks which bytes of a segment file are known to be intact: those that this process wrote, and pre-existing bytes
+ * that have been verified since the file was opened.
  *
  * <p>Thread-safe because the state is one atomic long. Only one range of pre-existing bytes is tracked, which grows
  * with sequential reads. Any other range must be verified again.
@@ -20,7 +20,7 @@ public final class VerifiedRange {
         this.preexistingBytes = preexistingBytes;
     }
 
-    /** End of the bytes that this process has not written recently. */
+    /** End of the bytes that this process has not written. */
     public int preexistingBytes() {
         return preexistingBytes;
     }

@@ -2,17 +2,17 @@ package io.millrace.feature.queues.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
-import io.vertx.core.Future;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.metrics.Exposition;
+import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.dlq.DeadLetterMetrics;
 import io.millrace.testkit.ManualClock;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.vertx.core.Future;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
@@ -19,6 +18,7 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.ClusterView;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 
