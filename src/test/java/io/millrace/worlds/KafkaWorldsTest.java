@@ -2,6 +2,7 @@ package io.millrace.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.KafkaApis;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.WireClient;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.BoundField;
@@ -157,8 +159,14 @@ class KafkaWorldsTest {
     private void ask(ApiKeys key, int version, Optional<Long> seed) {
         Struct inFull = request(full, key, version, seed);
         Struct inBare = request(bare, key, version, seed);
-        Optional<Struct> one = answer(full, key, version, inFull);
-        Optional<Struct> other = answer(bare, key, version, inBare);
+        Supplier<List<Optional<Struct>>> send =
+                () -> List.of(answer(full, key, version, inFull), answer(bare, key, version, inBare));
+        List<Optional<Struct>> both = key == ApiKeys.SHARE_GROUP_HEARTBEAT
+                ? Await.until(
+                        "the member has one epoch", Await.PATIENCE, send::get, KafkaWorldsTest::haveOneMemberEpoch)
+                : send.get();
+        Optional<Struct> one = both.getFirst();
+        Optional<Struct> other = both.getLast();
 
         List<String> differences = one.isPresent() && other.isPresent()
                 ? answers.differences(key, one.get(), other.get())
@@ -183,6 +191,16 @@ class KafkaWorldsTest {
         if (seed.isEmpty() && one.isPresent() && ErrorNumbers.in(one.get()).equals(Set.of((short) 0))) {
             successes.add(key);
         }
+    }
+
+    /** A coordinator initializes partitions in the background and then raises the epoch, which one world may do first. */
+    private static boolean haveOneMemberEpoch(List<Optional<Struct>> heartbeats) {
+        return heartbeats.stream()
+                        .flatMap(Optional::stream)
+                        .map(heartbeat -> heartbeat.getInt("member_epoch"))
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     /**

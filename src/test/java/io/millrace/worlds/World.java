@@ -56,6 +56,10 @@ public final class World implements AutoCloseable {
             "0",
             "group.streams.rejoin.delay.ms", // Otherwise a response depends on when the last member joined.
             "0",
+            "group.share.assignment.interval.ms", // Otherwise an epoch depends on when the last assignment was made.
+            "0",
+            "group.streams.assignment.interval.ms",
+            "0",
             // Whoever falls silent stays: one world may take longer than the other.
             "group.share.max.session.timeout.ms",
             "3600000",
