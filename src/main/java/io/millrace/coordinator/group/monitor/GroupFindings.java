@@ -62,7 +62,8 @@ final class GroupFindings {
                 && check.view().members().stream().anyMatch(MemberView::blocksRebalance);
         boolean isKnown = check.isLagKnown()
                 && !mayBeBlocked
-                && suspects(check, kind).noneMatch(partition -> partition.has(HealthStatus.UNKNOWN));
+                && suspects(check, kind)
+                        .allMatch(partition -> partition.health().isObserved());
         return new GroupFinding(
                 kind,
                 isKnown ? Level.GOOD : Level.BETWEEN,

@@ -10,8 +10,10 @@ import java.util.Optional;
  * @param waitingMs how long a stalled or stopped partition has had lag without progress
  * @param catchUpMs the estimated time until there is no lag, while catching up
  * @param lossInMs the estimated time until retention deletes unconsumed records, if that is imminent
+ * @param isObserved false if the progress is unknown, which {@link HealthStatus#FAILING} would otherwise hide
  */
-public record Health(HealthStatus progress, long waitingMs, Optional<Long> catchUpMs, Optional<Long> lossInMs) {
+public record Health(
+        HealthStatus progress, long waitingMs, Optional<Long> catchUpMs, Optional<Long> lossInMs, boolean isObserved) {
     public static final Health KEEPING_UP = of(HealthStatus.KEEPING_UP, 0);
     public static final Health UNKNOWN = of(HealthStatus.UNKNOWN, 0);
     static final Health FALLING_BEHIND = of(HealthStatus.FALLING_BEHIND, 0);
@@ -23,7 +25,7 @@ public record Health(HealthStatus progress, long waitingMs, Optional<Long> catch
             .thenComparingLong(Health::waitingMs);
 
     static Health of(HealthStatus progress, long waitingMs) {
-        return new Health(progress, waitingMs, Optional.empty(), Optional.empty());
+        return new Health(progress, waitingMs, Optional.empty(), Optional.empty(), progress != HealthStatus.UNKNOWN);
     }
 
     /**
@@ -39,11 +41,16 @@ public record Health(HealthStatus progress, long waitingMs, Optional<Long> catch
     }
 
     static Health catchingUp(long leftMs) {
-        return new Health(HealthStatus.CATCHING_UP, 0, Optional.of(leftMs), Optional.empty());
+        return new Health(HealthStatus.CATCHING_UP, 0, Optional.of(leftMs), Optional.empty(), true);
     }
 
     Health losingRecordsIn(long leftMs) {
-        return new Health(progress, waitingMs, catchUpMs, Optional.of(leftMs));
+        return new Health(progress, waitingMs, catchUpMs, Optional.of(leftMs), isObserved);
+    }
+
+    /** Returns a health that is at best {@link HealthStatus#FAILING}. */
+    Health failing() {
+        return worse(this, new Health(HealthStatus.FAILING, 0, Optional.empty(), Optional.empty(), isObserved));
     }
 
     public HealthStatus status() {

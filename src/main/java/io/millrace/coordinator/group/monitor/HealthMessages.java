@@ -149,8 +149,12 @@ public final class HealthMessages {
 
     private static String loss(List<PartitionLag> affected) {
         PartitionLag worst = Collections.max(affected, Comparator.comparingLong(PartitionLag::lost));
-        return worst.lost() > 0
-                ? " has lost " + Amounts.count(worst.lost(), "record") + " from " + worst.partition()
+        List<PartitionLag> lost =
+                affected.stream().filter(partition -> partition.lost() > 0).toList();
+        return !lost.isEmpty()
+                ? " has lost "
+                        + Amounts.count(
+                                lost.stream().mapToLong(PartitionLag::lost).sum(), "record") + " from " + names(lost)
                         + ". The data was deleted before the group consumed it." + wouldSkip(affected)
                 : " will lose data from " + worst.partition() + " in "
                         + Amounts.duration(

@@ -39,8 +39,6 @@ final class RecentFailures {
 
     /** Returns a health that is at best {@link HealthStatus#FAILING} if most of the jobs have failed. */
     Health limit(Health health) {
-        return failed >= MIN_FAILED_JOBS && failed > done
-                ? Health.worse(health, Health.of(HealthStatus.FAILING, 0))
-                : health;
+        return failed >= MIN_FAILED_JOBS && failed > done ? health.failing() : health;
     }
 }

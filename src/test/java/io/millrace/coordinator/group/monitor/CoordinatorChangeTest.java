@@ -58,6 +58,38 @@ class CoordinatorChangeTest {
         assertThat(group.keepsFiring(alert)).isFalse();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"NO_OWNER", "STANDSTILL"})
+    void keepsTheAlertOfAQueueWhoseJobsHaveFailed(Kind kind) {
+        StartOffset failing = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), 0, 4);
+        group.shared = true;
+        group.running = kind == Kind.STANDSTILL;
+        group.hung = true;
+        group.start = failing;
+        group.run(900);
+        assertThat(group.raised).extracting(GroupAlert::kind).contains(kind);
+
+        group.moveCoordinator();
+        group.start = failing;
+
+        assertKeepsFiring(new GroupAlert(kind, "app", "", 0), 900);
+    }
+
+    @Test
+    void aDataLossCountsAllPartitions() {
+        group.produceRate = second -> 0;
+        group.produce(100);
+        group.run(60);
+        group.hung = true;
+        group.produce(1_000);
+        group.logStartOffset = 600;
+
+        group.run(60);
+
+        assertThat(HealthMessages.explain(group.latest()))
+                .contains("has lost 1,500 records from orders-0, orders-1, orders-2", "1,500 retained records");
+    }
+
     @Test
     void aPartitionThatIsNeverCommittedDoesNotKeepAnAlertForever() {
         group.produceRate = second -> 0;

@@ -40,6 +40,7 @@ final class SimulatedGroup {
     long commitIntervalMs = 5_000;
     Optional<Long> retentionMs = Optional.empty();
     StartOffset start = new StartOffset.Reset(TopicId.ZERO, 0, "m-1");
+    long logStartOffset;
     int unstableRecords;
     int stuckPartition = -1;
     boolean selfAssigned;
@@ -200,7 +201,7 @@ final class SimulatedGroup {
         var first = new LogView.FirstUnconsumed(
                 timestampsMs[view.partition().partition()], retentionMs.map(ms -> nowMs + ms), Optional.empty());
         return leaderAvailable
-                ? Optional.of(new LogView(0, endOffset, endOffset + unstableRecords, Optional.of(first)))
+                ? Optional.of(new LogView(logStartOffset, endOffset, endOffset + unstableRecords, Optional.of(first)))
                 : Optional.empty();
     }
 }
