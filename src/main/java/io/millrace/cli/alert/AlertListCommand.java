@@ -50,7 +50,8 @@ final class AlertListCommand implements Callable<Integer> {
         if (found.alerts().isEmpty()
                 && found.pending().isEmpty()
                 && found.notices().isEmpty()) {
-            console.printErr("There are no alerts.");
+            console.printErr(
+                    "There are no alerts for the cluster, or for the topics and groups that you may describe.");
             return;
         }
         Table table = new Table("alert", "severity", "state", "for", "message");

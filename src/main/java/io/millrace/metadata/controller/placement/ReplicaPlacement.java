@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Assigns replicas for new partitions, and validates manual assignments. Immutable.
@@ -53,7 +54,14 @@ public final class ReplicaPlacement {
                                     .formatted(replicationFactor, registered.size(), ring.size())
                             + (cordoned.isEmpty()
                                     ? ""
-                                    : " Brokers " + cordoned + " are cordoned; see their cordoned.log.dirs."));
+                                    : " Brokers " + cordoned + " are cordoned; see their cordoned.log.dirs.")
+                            + registered.values().stream()
+                                    .filter(BrokerRegistration::draining)
+                                    .map(broker ->
+                                            " Broker %1$s is draining; 'millrace broker drain %1$s --undo' ends that."
+                                                    .formatted(broker.nodeId()))
+                                    .sorted()
+                                    .collect(Collectors.joining()));
         }
         List<PartitionRegistration> placed = new ArrayList<>(count);
         for (int partition = firstPartition; partition < firstPartition + count; partition++) {
