@@ -31,6 +31,7 @@ public enum ProblemCode {
     NAMESPACE_NOT_FOUND(40411, "Namespace not found"),
     SCHEDULED_RECORD_NOT_FOUND(40412, "Scheduled record not found"),
     BACKUP_NOT_FOUND(40413, "Backup not found"),
+    CERTIFICATE_NOT_FOUND(40414, "Certificate not found"),
     FAULT_NOT_FOUND(40420, "Fault not found"),
     METHOD_NOT_ALLOWED(40500, "Method not allowed"),
     FORMAT_MISMATCH(40601, "Format mismatch"),

@@ -41,7 +41,7 @@ public final class BrowserCaResource {
     private String pem() {
         RenewingCertificate certificate = generated.orElseThrow(
                 () -> new RequestRejectedException(
-                        ProblemCode.NO_SUCH_ROUTE,
+                        ProblemCode.CERTIFICATE_NOT_FOUND,
                         "The HTTP port of this broker has no generated certificate. If it uses TLS, let the browser trust the CA of its keystore."));
         List<String> hosts = cluster.image().brokers().values().stream()
                 .flatMap(broker -> broker.endpoints().stream())

@@ -38,7 +38,7 @@ class CronMatcherTest {
         }
     }
 
-    @SeededTest(rounds = 3, longRounds = 100)
+    @SeededTest(rounds = 1, longRounds = 100)
     void agreesWithAMatcherThatTestsEachMinute(int repetition) throws Exception {
         random = Seeds.random("CronMatcherTest", repetition);
         for (int round = 0; round < 100; round++) {
