@@ -84,7 +84,9 @@ class RoutePlansTest {
         plans.send("POST /admin/alerts/mutes", "{'alert':'unassigned_partitions','subject':'gone','hours':1}");
 
         plans.verify(
-                "DELETE /admin/alerts/mutes?alert=unassigned_partitions&subject=gone", "", "/admin/brokers/1/configs");
+                "DELETE /admin/alerts/mutes?alert=unassigned_partitions&subject=gone",
+                "",
+                () -> new JsonObject(plans.send("GET /admin/alerts", "")).getJsonArray("mutes"));
     }
 
     @Test
