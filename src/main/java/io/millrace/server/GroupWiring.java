@@ -74,8 +74,9 @@ final class GroupWiring {
                 this.config,
                 config.shares().maxSize(),
                 config.streamsGroupMaxSize(),
-                (group, topic, expiresMs, nowMs) -> RestoreHold.of(image.get()).keepsOffset(expiresMs, nowMs)
-                        || retained.keeps(group, topic, expiresMs, nowMs));
+                (group, topic, isRequested, expiresMs, nowMs) ->
+                        RestoreHold.of(image.get()).keepsOffset(expiresMs, nowMs)
+                                || retained.keeps(group, topic, isRequested, expiresMs, nowMs));
         ShareTimings shareTimings = extensions.find(ShareTimings.class).orElseGet(() -> defaultShareTimings(config));
         ShareStateLifecycle shareStates =
                 extensions.find(ShareStateLifecycle.class).orElse(ShareStateLifecycle.UNSUPPORTED);

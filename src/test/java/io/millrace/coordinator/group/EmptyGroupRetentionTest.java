@@ -22,7 +22,7 @@ class EmptyGroupRetentionTest {
             new GroupSettings(
                     GroupSettings.Classic.DEFAULTS,
                     GroupSettings.Consumer.DEFAULTS,
-                    new GroupSettings.Offsets(4_096, RETENTION_MS, CHECK_MS, (_, _, _, _) -> held.get())),
+                    new GroupSettings.Offsets(4_096, RETENTION_MS, CHECK_MS, (_, _, _, _, _) -> held.get())),
             ConsumerTimings.fixed(GroupDriver.SESSION_TIMEOUT_MS, 5_000, 1_000),
             FakeTopics.none().with("orders", 2),
             new Random(1));

@@ -57,7 +57,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
      */
     public record Offsets(int metadataMaxBytes, long retentionMs, long retentionCheckIntervalMs, Hold held) {
         public Offsets(int metadataMaxBytes, long retentionMs, long retentionCheckIntervalMs) {
-            this(metadataMaxBytes, retentionMs, retentionCheckIntervalMs, (_, _, _, _) -> false);
+            this(metadataMaxBytes, retentionMs, retentionCheckIntervalMs, (_, _, _, _, _) -> false);
         }
 
         public static final Offsets DEFAULTS = new Offsets(4_096, 604_800_000L, 600_000L);
@@ -66,7 +66,8 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     /** Decides whether an offset that has expired is kept. */
     @FunctionalInterface
     public interface Hold {
-        boolean keeps(String groupId, String topic, long expiresMs, long nowMs);
+        /** {@code isRequested} is true if the commit has set its own retention time. */
+        boolean keeps(String groupId, String topic, boolean isRequested, long expiresMs, long nowMs);
     }
 
     /** Kafka's defaults. */

@@ -112,7 +112,13 @@ public final class OffsetExpiry {
                     long expiresMs = offsets.hasPending(groupId, partition) ? NEVER : expiresMs(group, committed);
                     if (expiresMs > decisionBuilder.nowMs()) {
                         nextMs[0] = Math.min(nextMs[0], expiresMs);
-                    } else if (settings.held().keeps(groupId, partition.topic(), expiresMs, decisionBuilder.nowMs())) {
+                    } else if (settings.held()
+                            .keeps(
+                                    groupId,
+                                    partition.topic(),
+                                    committed.expireTimestampMs().isPresent(),
+                                    expiresMs,
+                                    decisionBuilder.nowMs())) {
                         nextMs[0] = Math.min(nextMs[0], checkStartMs + 1); // A hold can end at any time.
                     } else {
                         expired.add(partition);

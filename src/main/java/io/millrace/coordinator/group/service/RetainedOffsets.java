@@ -33,7 +33,7 @@ public final class RetainedOffsets implements GroupSettings.Hold {
     }
 
     @Override
-    public boolean keeps(String groupId, String topicName, long expiresMs, long nowMs) {
+    public boolean keeps(String groupId, String topicName, boolean isRequested, long expiresMs, long nowMs) {
         ClusterImage image = images.get();
         TopicRegistration topic = image.topic(topicName)
                 .flatMap(named -> image.topic(image.logIdOf(named)))
@@ -45,7 +45,7 @@ public final class RetainedOffsets implements GroupSettings.Hold {
                 .contains(groupId)) {
             return true;
         }
-        if (isRetentionSet || memory.usedBytes() > memory.limitBytes() / 2) {
+        if (isRetentionSet || isRequested || memory.usedBytes() > memory.limitBytes() / 2) {
             return false;
         }
         TopicConfig config = EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(startup, image), topic);

@@ -55,6 +55,11 @@ class RetainedOffsetsTest {
 
     private boolean keeps(BrokerConfig config, String group, int daysAfterExpiry) {
         return new RetainedOffsets(config, metadata::image, memory)
-                .keeps(group, "orders", 0, Duration.ofDays(daysAfterExpiry).toMillis());
+                .keeps(
+                        group,
+                        "orders",
+                        false,
+                        0,
+                        Duration.ofDays(daysAfterExpiry).toMillis());
     }
 }
