@@ -44,8 +44,11 @@ record ReleaseSample(FatJarNode node) {
             assertThat(SampleChecks.committed(session, "accounting", "ledger-old"))
                     .isEqualTo(new OffsetAndMetadata(1));
         }
-        assertThat(api().get("/admin/users/rotated").getLong("old_password_until_ms"))
-                .isPositive();
+        assertThat(api().get("/admin/users").getJsonArray("users").stream().map(JsonObject.class::cast))
+                .filteredOn(user -> user.getString("name").equals("rotated"))
+                .singleElement()
+                .satisfies(user ->
+                        assertThat(user.getLong("old_password_until_ms")).isPositive());
         Await.untilAsserted(
                 "only the remaining record is a job",
                 () -> assertThat(api().get(QUEUE).getMap())
