@@ -201,6 +201,7 @@ final class RouteWiring {
         RestoredProducers producers = new RestoredProducers(vertx, diagnostics.clients(), services.cluster(), peers);
         producers.serve();
         TopicRestoreService restores = new TopicRestoreService(
+                vertx,
                 services.cluster(),
                 mutatingServices.topics(),
                 services.dryRun().topics(),

@@ -203,8 +203,8 @@ final class CodingRules {
                     ".*\\.(?!LogManager|ProducerStateManager)[A-Za-z]*(Manager|Helper|Utils?|Impl|Base|Data|Info)");
 
     /**
-     * Commands wait for their user or their child processes, as does the JUnit fixture. The resource worker's wait is
-     * failed when the broker stops. The parallel loader and fsync wait only for their own disk I/O, which cannot be
+     * Commands wait for their user or their child processes, as does the JUnit fixture. The waits of use cases and of the
+     * resource worker are failed when the broker stops. The parallel loader and fsync wait only for their own disk I/O, which cannot be
      * canceled.
      */
     @ArchTest
@@ -212,7 +212,7 @@ final class CodingRules {
             .that()
             .resideOutsideOfPackages(COMMANDS)
             .and()
-            .haveNameNotMatching(".*\\.(TimedWait|NodeProcess|ResourceWorker|ParallelLogLoader|ParallelFsync)")
+            .haveNameNotMatching(".*\\.(TimedWait|UseCases|NodeProcess|ResourceWorker|ParallelLogLoader|ParallelFsync)")
             .should()
             .accessTargetWhere(DescribedPredicate.describe("it blocks without a timeout", CodingRules::isUntimedWait))
             .because("startup and shutdown must not hang; use TimedWait");

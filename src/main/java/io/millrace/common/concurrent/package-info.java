@@ -1,4 +1,4 @@
-/** Blocking waits with a timeout, and limits on the time and the threads that background work uses. */
+/** Blocking waits with a timeout, the virtual threads of use cases, and limits on the time and the threads that background work uses. */
 @NullMarked
 package io.millrace.common.concurrent;
 

@@ -31,7 +31,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
 import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.partition.disk.TopicSpace;
 import io.vertx.core.Future;
@@ -153,8 +152,8 @@ public record TopicDeletionResource(
                 viewIds,
                 earlierIds,
                 kept.map(Restorable::remoteOnly)));
-        return planId.compose(RequestScope.carry(verified ->
-                        (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge)))
+        return planId.compose(verified ->
+                        (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge))
                 .map(outcomes -> Problems.valueOf(outcomes.get(0)))
                 .compose(deleted -> (dryRun
                                 ? effects(topic, restorable.result().isPresent(), earlier, caller)

@@ -18,7 +18,6 @@ import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.service.TopicRestoreService;
 import io.vertx.core.Future;
@@ -98,9 +97,9 @@ public final class DeletedTopicResource {
                                         .map(DeletedTopics.Topic::id)
                                         .sorted()
                                         .toList())))
-                .compose(RequestScope.carry(plan -> request.dryRun()
+                .compose(plan -> request.dryRun()
                         ? Future.succeededFuture(plan)
-                        : topics.purge(name, id).map(Problems::valueOf).map(plan)));
+                        : topics.purge(name, id).map(Problems::valueOf).map(plan));
     }
 
     private static Optional<TopicId> topicId(ApiRequest request) {

@@ -303,11 +303,18 @@ final class ApiDispatch {
                 read,
                 Future.succeededFuture(read).compose(request -> {
                     IgnoredInput.check(route, request);
-                    return new RequestScope(RequestScope.NO_TIMEOUT, context.response()::closed)
-                            .call(() -> route.handler().handle(request))
+                    return handle(context, route, request)
                             .map(reply -> unlessRevoked(context, route, request, reply))
                             .compose(reply -> access.withoutHiddenNames(vertx, route, request, reply));
                 }));
+    }
+
+    /** A topic that is created for producers or consumers does not depend on the first of them. */
+    private static Future<ApiReply> handle(RoutingContext context, Route route, ApiRequest request) {
+        return route.isMutating() && !route.produces() && !route.polls()
+                ? new RequestScope(RequestScope.NO_TIMEOUT, context.response()::closed)
+                        .call(() -> route.handler().handle(request))
+                : route.handler().handle(request);
     }
 
     /** A read can wait long enough for its credential or a permission to end, also because a DLQ gains a source. */

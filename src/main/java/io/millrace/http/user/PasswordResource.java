@@ -25,7 +25,6 @@ import io.millrace.http.user.PasswordJson.PasswordPlan;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.PasswordChange;
@@ -111,8 +110,7 @@ public final class PasswordResource {
         Future<PasswordClients> clients = clients(user);
         return clients.compose(listed -> vertx.executeBlocking(
                         () -> PasswordChange.of(users.users(), user, password, keepOldUntilMs, clock.nowMs()), false))
-                .compose(RequestScope.carry(
-                        change -> request.dryRun() ? Future.succeededFuture(change) : commit(change)))
+                .compose(change -> request.dryRun() ? Future.succeededFuture(change) : commit(change))
                 .map(change -> plan(change, clients.result(), shown, planId));
     }
 

@@ -24,7 +24,6 @@ import io.millrace.http.spec.Param;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.controller.security.UserChange;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -243,7 +242,7 @@ final class UserResource {
         }
         Secret password = given.orElseGet(PasswordGenerator::generate);
         return vertx.executeBlocking(() -> UserService.passwordChanges(user, password), false)
-                .compose(RequestScope.carry(users::alter))
+                .compose(users::alter)
                 .map(Problems::valueOf)
                 .map(new UserCredentials(user, given.isEmpty() ? password.reveal() : null));
     }

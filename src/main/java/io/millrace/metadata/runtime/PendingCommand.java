@@ -30,6 +30,8 @@ final class PendingCommand<R> {
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
     private volatile @Nullable OperationError expiry;
     private @Nullable Outcome<R> reply;
+    private boolean hasChanges;
+    private volatile boolean committed;
     private int conflicts;
 
     PendingCommand(Command<R> command, Promise<Outcome<R>> promise) {
@@ -41,12 +43,18 @@ final class PendingCommand<R> {
     List<MetadataChange> decide(ClusterState state) {
         Decision<R> decision = command.decide(state);
         reply = Outcome.done(decision.reply());
+        hasChanges = !decision.changes().isEmpty();
         return decision.changes();
     }
 
     /** Returns whether the caller has its result, so that the command must not be evaluated again. */
     boolean hasEnded() {
         return stage.get() == Stage.ENDED;
+    }
+
+    /** Returns whether the command has changed the metadata. Any thread may call this. */
+    boolean hasCommitted() {
+        return committed;
     }
 
     /** Keeps the command from expiring. Returns false if it already has. */
@@ -85,6 +93,7 @@ final class PendingCommand<R> {
     /** Completes the command with the result of its last evaluation. */
     void reply() {
         if (reply != null && end()) {
+            committed = hasChanges;
             promise.tryComplete(reply);
         }
     }

@@ -5,14 +5,25 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.SystemClock;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.spi.context.storage.AccessMode;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ties the metadata commands that a handler submits to its request. A command that has not been proposed when the request
- * times out, or when the client disconnects, is never committed. The scope covers the call of the handler and the steps that it passes to {@link #carry}, so background work that a request starts does not end with it. Confined to the event loop of the request.
+ * Ties the metadata commands of a request to that request. A command that has not been proposed when the request times
+ * out, or when the client disconnects, is never committed. Once one of its changes is committed, a request continues
+ * without its client, so that a procedure of several changes is not left half done.
+ *
+ * <p>The scope is local data of the handler's Vert.x context, so it covers every callback and use case of the handler. It
+ * ends with the handler's result, and background work that the request has started goes on without it. Thread-safe.
  */
 public final class RequestScope {
     /** The timeout of a request that has none. */
@@ -25,11 +36,11 @@ public final class RequestScope {
     private static final long RESPONSE_MARGIN_MS = 500;
 
     private static final long DISCONNECT_CHECK_MS = 100;
-    private static final ThreadLocal<RequestScope> CURRENT = new ThreadLocal<>();
 
     private final long timeoutMs;
     private final BooleanSupplier disconnected;
     private final long startMs = SystemClock.INSTANCE.monotonicMs();
+    private volatile boolean halfDone;
 
     /** @param timeoutMs how long the client waits; zero or negative if that is unknown */
     public RequestScope(long timeoutMs, BooleanSupplier disconnected) {
@@ -37,26 +48,34 @@ public final class RequestScope {
         this.disconnected = disconnected;
     }
 
-    /** Calls the handler of the request. */
-    public <T> T call(Supplier<T> handler) {
-        RequestScope outer = CURRENT.get();
-        CURRENT.set(this);
+    /** Calls the handler of the request, on a duplicate of the caller's context. */
+    public <T> Future<T> call(Supplier<Future<T>> handler) {
+        ContextInternal caller = Objects.requireNonNull(ContextInternal.current(), "A request needs a context");
+        ContextInternal scoped = caller.duplicate();
+        ConcurrentMap<Object, Object> locals = new ConcurrentHashMap<>(Map.of(RequestScope.class, this));
+        scoped.putLocal(ContextInternal.LOCAL_MAP, AccessMode.CONCURRENT, locals);
+        ContextInternal previous = scoped.beginDispatch();
         try {
-            return handler.get();
+            Promise<T> result = caller.promise();
+            Future.succeededFuture()
+                    .compose(start -> handler.get())
+                    .andThen(ended -> locals.remove(RequestScope.class))
+                    .onComplete(result);
+            return result.future();
         } finally {
-            CURRENT.set(outer);
+            scoped.endDispatch(previous);
         }
     }
 
-    /** Returns a step that runs in the caller's scope, for a request that submits its change after an asynchronous check. */
-    public static <T, R> Function<T, R> carry(Function<T, R> step) {
-        RequestScope scope = CURRENT.get();
-        return scope == null ? step : input -> scope.call(() -> step.apply(input));
+    private static @Nullable RequestScope current() {
+        ContextInternal context = ContextInternal.current();
+        Map<Object, Object> locals = context == null ? null : context.getLocal(ContextInternal.LOCAL_MAP);
+        return locals == null ? null : (RequestScope) locals.get(RequestScope.class);
     }
 
-    /** Returns how long the request that this thread is handling may take in all; {@link Long#MAX_VALUE} if there is no limit. */
+    /** Returns how long the current request may take in all; {@link Long#MAX_VALUE} if there is no limit. */
     public static long allowedMs() {
-        RequestScope scope = CURRENT.get();
+        RequestScope scope = current();
         return scope == null || scope.timeoutMs <= NO_TIMEOUT ? Long.MAX_VALUE : scope.limitMs();
     }
 
@@ -64,23 +83,34 @@ public final class RequestScope {
         return Math.max(MIN_WAIT_MS, timeoutMs - RESPONSE_MARGIN_MS);
     }
 
-    /** Makes a command expire with the request that this thread is handling, if there is one. */
+    /** Makes a command expire with the current request, if there is one. */
     static void attach(Vertx vertx, PendingCommand<?> command, Future<?> result, Supplier<String> whyWaiting) {
-        RequestScope scope = CURRENT.get();
+        RequestScope scope = current();
         if (scope != null) {
             scope.watch(vertx, result, () -> command.expire(expired(whyWaiting.get())));
+            result.onSuccess(replied -> scope.note(command));
         }
+    }
+
+    private void note(PendingCommand<?> command) {
+        if (command.hasCommitted()) {
+            halfDone = true;
+        }
+    }
+
+    private boolean isAbandoned() {
+        return !halfDone && disconnected.getAsBoolean();
     }
 
     private void watch(Vertx vertx, Future<?> result, Runnable expire) {
         long ageMs = SystemClock.INSTANCE.monotonicMs() - startMs;
         long leftMs = limitMs() - ageMs;
-        if ((timeoutMs > NO_TIMEOUT && leftMs <= 0) || (ageMs >= MIN_WAIT_MS && disconnected.getAsBoolean())) {
+        if ((timeoutMs > NO_TIMEOUT && leftMs <= 0) || (ageMs >= MIN_WAIT_MS && isAbandoned())) {
             expire.run();
             return;
         }
         long check = vertx.setPeriodic(Math.max(1, MIN_WAIT_MS - ageMs), DISCONNECT_CHECK_MS, tick -> {
-            if (disconnected.getAsBoolean()) {
+            if (isAbandoned()) {
                 expire.run();
             }
         });

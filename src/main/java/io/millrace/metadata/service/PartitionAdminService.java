@@ -16,7 +16,6 @@ import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.controller.ResizeDecisions;
 import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.BrokerDataCheck.Departure;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
@@ -86,12 +85,9 @@ public final class PartitionAdminService {
                     List<Election> elections = elections(commands, decision.reply());
                     return new Decision<>(postponed.test(elections) ? List.of() : decision.changes(), elections);
                 })
-                .compose(RequestScope.carry(outcome ->
-                        outcome instanceof Outcome.Done<List<Election>> done && postponed.test(done.value())
-                                ? context.owner()
-                                        .timer(REPORT_POLL_MS)
-                                        .compose(RequestScope.carry(elapsed -> elect(select, pollsLeft - 1)))
-                                : Future.succeededFuture(outcome)));
+                .compose(outcome -> outcome instanceof Outcome.Done<List<Election>> done && postponed.test(done.value())
+                        ? context.owner().timer(REPORT_POLL_MS).compose(elapsed -> elect(select, pollsLeft - 1))
+                        : Future.succeededFuture(outcome));
     }
 
     private static boolean awaitsReports(Election election) {
@@ -121,10 +117,10 @@ public final class PartitionAdminService {
     public Future<Outcome<BrokerRegistration>> unregister(int nodeId, boolean acceptDataLoss, Access caller) {
         Future<List<String>> checked =
                 acceptDataLoss ? Future.succeededFuture(List.of()) : dataCheck.obstacles(nodeId, Departure.REMOVE);
-        return checked.compose(RequestScope.carry(obstacles -> metadata.submit(state -> unlessNeeded(
+        return checked.compose(obstacles -> metadata.submit(state -> unlessNeeded(
                         BrokerDecisions.unregister(state, nodeId, metadata.liveBrokers(state)),
                         nodeId,
-                        new HiddenTopics(state.image(), caller).withhold(obstacles)))))
+                        new HiddenTopics(state.image(), caller).withhold(obstacles))))
                 .map(Outcome::flatten);
     }
 

@@ -81,8 +81,7 @@ public final class TopicService {
                 : metadata.submit(state ->
                                 new Decision<>(List.of(), deleted(controller.deleteTopics(state, topics, purge))))
                         .compose(doomed -> drain.drain(doomed.fold(found -> found, error -> List.of()), maxDrainMs));
-        return drained.compose(RequestScope.carry(
-                        ready -> metadata.submit(state -> controller.deleteTopics(state, topics, purge))))
+        return drained.compose(ready -> metadata.submit(state -> controller.deleteTopics(state, topics, purge)))
                 .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }
 

@@ -2,7 +2,6 @@ package io.millrace.metadata.service;
 
 import io.millrace.common.Outcome;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.runtime.RequestScope;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,8 +33,8 @@ final class ViewCommands {
         return submitter
                 .submit(commands, true)
                 .compose(planned -> validate(planned, viewOf, validator))
-                .compose(RequestScope.carry(validated ->
-                        validateOnly ? Future.succeededFuture(validated) : commit(commands, validated, submitter)));
+                .compose(validated ->
+                        validateOnly ? Future.succeededFuture(validated) : commit(commands, validated, submitter));
     }
 
     private static <T> Future<List<Outcome<T>>> validate(

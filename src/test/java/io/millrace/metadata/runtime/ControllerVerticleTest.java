@@ -6,6 +6,7 @@ import io.millrace.common.ChangeOutcomes;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.concurrent.UseCases;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
 import io.millrace.metadata.BrokerRegistration;
@@ -46,8 +47,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -253,14 +255,15 @@ class ControllerVerticleTest {
     void aCommandThatWaitsExpiresWithItsRequestAndOneThatWasProposedDoesNot() throws Exception {
         ControllerVerticle verticle = deploy(this::record);
         store.hold = new Semaphore(0);
-        Future<Outcome<Boolean>> proposed = new RequestScope(RequestScope.NO_TIMEOUT, store.hold::hasQueuedThreads)
-                .call(() -> verticle.submit(state -> register(2)));
+        Future<Outcome<Boolean>> proposed = handle(
+                new RequestScope(RequestScope.NO_TIMEOUT, store.hold::hasQueuedThreads),
+                () -> verticle.submit(state -> register(2)));
         Await.until("the first command is proposed", store.hold::hasQueuedThreads);
 
         Future<Outcome<Boolean>> timedOut =
-                new RequestScope(1, () -> false).call(() -> verticle.submit(state -> register(3)));
-        Future<Outcome<Boolean>> abandoned =
-                new RequestScope(RequestScope.NO_TIMEOUT, () -> true).call(() -> verticle.submit(state -> register(4)));
+                handle(new RequestScope(1, () -> false), () -> verticle.submit(state -> register(3)));
+        Future<Outcome<Boolean>> abandoned = handle(
+                new RequestScope(RequestScope.NO_TIMEOUT, () -> true), () -> verticle.submit(state -> register(4)));
 
         assertThat(await(timedOut).error().message()).contains(ChangeOutcomes.NOT_APPLIED);
         assertThat(await(abandoned).error().message()).contains(ChangeOutcomes.NOT_APPLIED);
@@ -276,15 +279,49 @@ class ControllerVerticleTest {
         store.hold = new Semaphore(0);
         verticle.submit(state -> register(2));
         Await.until("the first command is proposed", store.hold::hasQueuedThreads);
-        Function<Integer, Future<Outcome<Boolean>>> step = new RequestScope(1, () -> false)
-                .call(() -> RequestScope.carry(nodeId -> verticle.submit(state -> register(nodeId))));
+        RequestScope gone = new RequestScope(RequestScope.NO_TIMEOUT, () -> true);
+        Future<Outcome<Boolean>> callback =
+                handle(gone, () -> vertx.timer(1).compose(due -> verticle.submit(state -> register(3))));
+        Future<Outcome<Boolean>> useCase = handle(
+                gone,
+                () -> UseCases.run(vertx, () -> {
+                    UseCases.await(vertx.timer(1));
+                    return UseCases.await(verticle.submit(state -> register(5)));
+                }));
 
-        Outcome<Boolean> outcome = await(step.apply(3));
-
-        assertThat(outcome.error().message()).contains(ChangeOutcomes.NOT_APPLIED);
+        assertThat(await(callback).error().message()).contains(ChangeOutcomes.NOT_APPLIED);
+        assertThat(await(useCase).error().message()).contains(ChangeOutcomes.NOT_APPLIED);
         store.hold.release(1_000);
         await(verticle.submit(state -> register(4)));
         assertThat(verticle.image().brokers()).containsOnlyKeys(1, 2, 4);
+    }
+
+    @Test
+    void aProcedureThatHasCommittedAChangeAndBackgroundWorkContinueWithoutTheirClient() throws Exception {
+        ControllerVerticle verticle = deploy(this::record);
+        AtomicBoolean gone = new AtomicBoolean();
+        Promise<Outcome<Boolean>> background = Promise.promise();
+
+        await(handle(new RequestScope(RequestScope.NO_TIMEOUT, () -> true), () -> {
+            vertx.timer(1_100)
+                    .compose(due -> verticle.submit(state -> register(4)))
+                    .onComplete(background);
+            return Future.succeededFuture();
+        }));
+        await(handle(
+                new RequestScope(RequestScope.NO_TIMEOUT, gone::get),
+                () -> verticle.submit(state -> register(2))
+                        .andThen(first -> gone.set(true))
+                        .compose(first -> vertx.timer(1_100))
+                        .compose(due -> verticle.submit(state -> register(3)))));
+
+        await(background.future());
+        assertThat(verticle.image().brokers()).containsOnlyKeys(1, 2, 3, 4);
+    }
+
+    private <T> Future<T> handle(RequestScope scope, Supplier<Future<T>> handler) {
+        return Future.future(
+                result -> vertx.runOnContext(received -> scope.call(handler).onComplete(result)));
     }
 
     @Test

@@ -29,7 +29,6 @@ import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.runtime.RequestScope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -218,7 +217,7 @@ final class DeadLetterResource {
             Future<RedrivePlan> current = request.dryRun() || hasCountedPlan
                     ? plan(newScan(topic, selection, filter, caller), to, topicsId)
                     : Future.succeededFuture();
-            return current.compose(RequestScope.carry(plan -> {
+            return current.compose(plan -> {
                 if (hasCountedPlan) {
                     PlanId.require(
                             request, "a topic, or what can be redriven from " + topic.name() + ",", plan.planId());
@@ -230,7 +229,7 @@ final class DeadLetterResource {
                         ? redriveNow(topic, selection, filter, to).map(ApiReply::ok)
                         : tasks.begin(topic, RedriveTask.begin(selection, to, rate, clock.getAsLong()))
                                 .map(task -> new ApiReply(ACCEPTED, ApiReply.JSON, ApiJson.write(task.status())));
-            }));
+            });
         });
     }
 
