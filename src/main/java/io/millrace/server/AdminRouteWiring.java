@@ -72,7 +72,9 @@ import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.ReadSource;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.server.port.UnauthenticatedPorts;
+import io.millrace.service.GroupAdminService;
 import io.millrace.service.OffsetResetService;
+import io.millrace.service.PartitionPurge;
 import io.millrace.service.RestoredProducers;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -133,8 +135,8 @@ final class AdminRouteWiring {
                 allBrokers,
                 clock::nowMs);
         dependents.add(new CoreDependents(services.cluster(), use));
-        AdminBrokerResource brokers = admin(routes, offsets, forwarded, allBrokers, topicStats, use);
-        addBrokerRoutes(routes, forwarded, allBrokers, use);
+        AdminBrokerResource brokers = admin(vertx, routes, offsets, forwarded, allBrokers, topicStats, use);
+        addBrokerRoutes(vertx, routes, forwarded, allBrokers, use);
         new HistoryResource(topicStats, diagnostics, services.cluster(), forwarded, allBrokers, config.nodeId())
                 .addTo(routes, vertx);
         new ClusterHealthResource(
@@ -162,6 +164,7 @@ final class AdminRouteWiring {
     }
 
     private AdminBrokerResource admin(
+            Vertx vertx,
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
@@ -199,10 +202,12 @@ final class AdminRouteWiring {
                 .addTo(routes);
         new ResizeResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions()).addTo(routes);
         new RebalanceResource(services.cluster(), diagnostics.replicas(), allBrokers).addTo(routes);
-        OffsetResetService reset = new OffsetResetService(mutatingServices.groups(), offsets::find, services.cluster());
+        GroupAdminService groups = new GroupAdminService(
+                vertx,
+                mutatingServices.groups(),
+                extensions.find(ShareStartOffsets.class).orElse(ShareStartOffsets.UNSUPPORTED));
         new AdminGroupResource(
-                        mutatingServices.groups(),
-                        extensions.find(ShareStartOffsets.class).orElse(ShareStartOffsets.UNSUPPORTED),
+                        groups,
                         services.coordinators(),
                         forwarded,
                         services.cluster(),
@@ -210,7 +215,7 @@ final class AdminRouteWiring {
                         services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(
                                 services.cluster().image(), diagnostics.quorum().get()),
-                        reset,
+                        new OffsetResetService(vertx, groups, offsets::find, services.cluster()),
                         new RecordCounts(
                                 services.cluster(), diagnostics.replicas().leaderRecords(), allBrokers))
                 .addTo(routes);
@@ -231,7 +236,11 @@ final class AdminRouteWiring {
 
     /** Routes through which brokers report on themselves and their partitions. */
     private void addBrokerRoutes(
-            RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather allBrokers, TopicUsage use) {
+            Vertx vertx,
+            RouteTable.Builder routes,
+            ForwardedRequests forwarded,
+            ScatterGather allBrokers,
+            TopicUsage use) {
         int nodeId = config.nodeId();
         new AdminNodeResource(
                         services.cluster(),
@@ -254,8 +263,10 @@ final class AdminRouteWiring {
         new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), allBrokers).addTo(routes);
         new TopicPurge(
                         services.cluster(),
-                        mutatingServices.data().offsets(),
-                        diagnostics.replicas().leaderRecords(),
+                        new PartitionPurge(
+                                vertx,
+                                mutatingServices.data().offsets(),
+                                diagnostics.replicas().leaderRecords()),
                         allBrokers,
                         use,
                         dependents,

@@ -1,11 +1,15 @@
 package io.millrace.service;
 
+import static io.millrace.common.concurrent.UseCases.await;
+import static io.millrace.common.concurrent.UseCases.require;
+
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.common.concurrent.UseCases;
 import io.millrace.coordinator.group.command.DrainOffsets;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
@@ -24,6 +28,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -66,13 +71,6 @@ public final class DeletionDrain implements TopicDrain {
     /** Selects the ongoing transactions that include one of the topics. Without producer IDs, it selects those of all producers. */
     private record Abort(List<String> topics, List<Long> producerIds) {}
 
-    /** One drain. Its IDs include those of the topics' views, which have offsets of their own. */
-    private record Drain(List<String> names, List<TopicId> ids, long startMs, long maxMs) {
-        long deadlineMs(boolean transactionsOpen) {
-            return startMs + Math.min(maxMs, transactionsOpen ? MAX_TRANSACTION_WAIT_MS : MAX_DRAIN_MS);
-        }
-    }
-
     public DeletionDrain(Vertx vertx, Clock clock, ClusterView cluster, PeerCalls peers) {
         this.vertx = vertx;
         this.clock = clock;
@@ -83,9 +81,11 @@ public final class DeletionDrain implements TopicDrain {
     /** Starts serving the requests of all brokers, as a replica and as a coordinator. */
     public Future<Void> serve(
             HostedPartitions partitions, CoordinatorDirectory<GroupEvent> groups, TransactionService coordinator) {
+        Context timers = vertx.getOrCreateContext();
         return peers.serve(
                         CLOSE,
-                        topics -> sum(List.of(close(partitions, topics), drainOffsets(groups, topics, REOPEN_MS)))
+                        topics -> sum(List.of(
+                                        close(partitions, topics, timers), drainOffsets(groups, topics, REOPEN_MS)))
                                 .map(Outcome::done))
                 .compose(served -> peers.serve(
                         OFFSETS, topics -> drainOffsets(groups, topics, 0).map(Outcome::done)))
@@ -94,10 +94,13 @@ public final class DeletionDrain implements TopicDrain {
 
     @Override
     public Future<Void> drain(List<TopicRegistration> topics, long maxMs) {
-        List<String> names = topics.stream().map(TopicRegistration::name).toList();
-        return topics.isEmpty()
-                ? Future.succeededFuture()
-                : round(new Drain(names, idsWithViews(topics), clock.monotonicMs(), maxMs), false, false);
+        if (topics.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return UseCases.run(vertx, () -> {
+            settle(topics.stream().map(TopicRegistration::name).toList(), idsWithViews(topics), maxMs);
+            return null;
+        });
     }
 
     /** Returns the producers whose open transactions have offsets for a topic or its views, as far as the brokers respond. */
@@ -107,6 +110,7 @@ public final class DeletionDrain implements TopicDrain {
                 .map(responses -> Unsettled.sum(responses.values()).transactions());
     }
 
+    /** Views have offsets of their own. */
     private List<TopicId> idsWithViews(List<TopicRegistration> topics) {
         return topics.stream()
                 .flatMap(topic -> Stream.concat(
@@ -115,70 +119,69 @@ public final class DeletionDrain implements TopicDrain {
                 .toList();
     }
 
-    /**
-     * @param swept whether every coordinator has aborted the transactions that include the topics. Only the coordinators know those
-     *     whose records have not arrived or are no longer in the log. Once is enough, because later ones can write nothing.
-     * @param wereOpen whether an earlier round found open transactions, which a missing response does not disprove
-     */
-    private Future<Void> round(Drain drain, boolean swept, boolean wereOpen) {
-        List<Integer> brokers = cluster.image().reachableNodeIds();
-        return peers.callEach(brokers, CLOSE, drain.ids(), callTimeoutMs(drain.deadlineMs(wereOpen)))
-                .compose(responses -> {
-                    Unsettled left = Unsettled.sum(responses.values());
-                    boolean settled = responses.size() == brokers.size() && left.equals(Unsettled.NOTHING);
-                    boolean open = !left.transactions().isEmpty() || (wereOpen && !settled);
-                    long deadlineMs = drain.deadlineMs(open);
-                    Future<Boolean> sweep = swept
-                            ? Future.succeededFuture(true)
-                            : abort(new Abort(drain.names(), List.of()), callTimeoutMs(deadlineMs));
-                    List<String> written = Stream.concat(
-                                    drain.names().stream(), Stream.of(InternalTopics.CONSUMER_OFFSETS))
-                            .toList();
-                    return sweep.compose(done -> {
-                        if (settled && done) {
-                            return Future.succeededFuture();
-                        }
-                        if (clock.monotonicMs() >= deadlineMs) {
-                            LOG.warn(
-                                    "Deleting {} without a complete drain: {} of {} brokers responded, and {} transactions are open",
-                                    drain.names(),
-                                    responses.size(),
-                                    brokers.size(),
-                                    left.transactions().size());
-                            return Future.succeededFuture();
-                        }
-                        return abortOngoing(written, left.transactions(), callTimeoutMs(deadlineMs))
-                                .compose(asked -> vertx.timer(PAUSE_MS))
-                                .compose(paused -> round(drain, done, open));
-                    });
-                });
+    private void settle(List<String> names, List<TopicId> ids, long maxMs) {
+        List<String> written = Stream.concat(names.stream(), Stream.of(InternalTopics.CONSUMER_OFFSETS))
+                .toList();
+        long startMs = clock.monotonicMs();
+        long deadlineMs = startMs + Math.min(maxMs, MAX_DRAIN_MS);
+        boolean open = false;
+        boolean swept = false;
+        while (true) {
+            List<Integer> brokers = cluster.image().reachableNodeIds();
+            Map<Integer, Unsettled> responses = await(peers.callEach(brokers, CLOSE, ids, callTimeoutMs(deadlineMs)));
+            Unsettled left = Unsettled.sum(responses.values());
+            boolean settled = responses.size() == brokers.size() && left.equals(Unsettled.NOTHING);
+            // A missing response does not disprove the open transactions of an earlier round.
+            open = !left.transactions().isEmpty() || (open && !settled);
+            deadlineMs = startMs + Math.min(maxMs, open ? MAX_TRANSACTION_WAIT_MS : MAX_DRAIN_MS);
+            // Only the coordinators know the transactions whose records have not arrived or are no longer in the log.
+            // Once is enough, because later ones can write nothing.
+            swept = swept || abort(new Abort(names, List.of()), callTimeoutMs(deadlineMs));
+            if (settled && swept) {
+                return;
+            }
+            if (clock.monotonicMs() >= deadlineMs) {
+                LOG.warn(
+                        "Deleting {} without a complete drain: {} of {} brokers responded, and {} transactions are open",
+                        names,
+                        responses.size(),
+                        brokers.size(),
+                        left.transactions().size());
+                return;
+            }
+            abortOngoing(written, left.transactions(), callTimeoutMs(deadlineMs));
+            await(vertx.timer(PAUSE_MS));
+        }
     }
 
     private long callTimeoutMs(long deadlineMs) {
         return Math.clamp(deadlineMs - clock.monotonicMs(), PAUSE_MS, CALL_TIMEOUT_MS);
     }
 
-    /** Aborts the ongoing transactions of these producers that include one of the topics. */
-    Future<?> abortOngoing(List<String> topics, List<Long> producers, long timeoutMs) {
-        return producers.isEmpty() ? Future.succeededFuture() : abort(new Abort(topics, producers), timeoutMs);
+    /** Aborts the ongoing transactions of these producers that include one of the topics. A step of a use case. */
+    void abortOngoing(List<String> topics, List<Long> producers, long timeoutMs) {
+        if (!producers.isEmpty()) {
+            abort(new Abort(topics, producers), timeoutMs);
+        }
     }
 
     /** A log lacks the transactional ID, so all coordinators are asked. Returns whether all have done it. */
-    private Future<Boolean> abort(Abort request, long timeoutMs) {
+    private boolean abort(Abort request, long timeoutMs) {
         List<Integer> coordinators = cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)
                 .map(TopicRegistration::leaders)
                 .orElse(List.of());
-        return peers.callEach(coordinators, ABORT, request, timeoutMs)
-                .map(responses -> responses.size() == coordinators.size() && !responses.containsValue(false));
+        Map<Integer, Boolean> responses = await(peers.callEach(coordinators, ABORT, request, timeoutMs));
+        return responses.size() == coordinators.size() && !responses.containsValue(false);
     }
 
-    private Future<Unsettled> close(HostedPartitions partitions, List<TopicId> topics) {
+    /** The timer has a context of its own, because it outlasts the use case that calls its own broker. */
+    private Future<Unsettled> close(HostedPartitions partitions, List<TopicId> topics, Context timers) {
         Context caller = vertx.getOrCreateContext();
         Object token = new Object();
-        vertx.setTimer(
+        timers.runOnContext(_ -> vertx.setTimer(
                 REOPEN_MS,
-                timer -> topics.forEach(id -> partitions.ofTopic(id).forEach(hosted -> hosted.reopen(token))));
+                timer -> topics.forEach(id -> partitions.ofTopic(id).forEach(hosted -> hosted.reopen(token)))));
         return sum(topics.stream()
                 .flatMap(id -> partitions.ofTopic(id).stream())
                 .map(hosted -> hosted.closeForDeletion(caller, token))
@@ -204,16 +207,17 @@ public final class DeletionDrain implements TopicDrain {
     }
 
     /** Returns whether all are aborted. A transaction that has been prepared in the meantime keeps its outcome. */
-    private static Future<Outcome<Boolean>> abort(TransactionService coordinator, Abort request) {
+    private Future<Outcome<Boolean>> abort(TransactionService coordinator, Abort request) {
         Set<String> topics = Set.copyOf(request.topics());
-        return coordinator
-                .list(new ListTransactions(
-                        Set.of(TransactionState.ONGOING), Set.copyOf(request.producerIds()), -1, Optional.empty()))
-                .compose(Steps.ifDone(ongoing -> Future.all(ongoing.transactions().stream()
-                                .filter(listed -> listed.transaction().includesAny(topics))
-                                .map(listed -> abort(coordinator, listed))
-                                .toList())
-                        .map(all -> Outcome.done(!all.list().contains(false)))));
+        ListTransactions ongoing = new ListTransactions(
+                Set.of(TransactionState.ONGOING), Set.copyOf(request.producerIds()), -1, Optional.empty());
+        return UseCases.attempt(vertx, () -> {
+            List<Future<Boolean>> aborted = require(coordinator.list(ongoing)).transactions().stream()
+                    .filter(listed -> listed.transaction().includesAny(topics))
+                    .map(listed -> abort(coordinator, listed))
+                    .toList();
+            return !await(Future.all(aborted)).list().contains(false);
+        });
     }
 
     /** The new epoch makes the producer's commit fail, as after a timeout. */

@@ -1,15 +1,16 @@
 package io.millrace.service;
 
-import static io.millrace.service.Steps.ifDone;
+import static io.millrace.common.concurrent.UseCases.await;
+import static io.millrace.common.concurrent.UseCases.rejectIf;
+import static io.millrace.common.concurrent.UseCases.require;
 
-import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.UseCases;
+import io.millrace.common.concurrent.UseCases.Rejection;
 import io.millrace.common.text.StreamsInternalTopics;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -18,14 +19,17 @@ import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.service.GroupAdminService.EmptyGroup;
 import io.millrace.service.reset.ResetPlan;
 import io.millrace.service.reset.ResetPlan.Bounds;
 import io.millrace.service.reset.ResetTarget;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
@@ -35,7 +39,8 @@ import java.util.stream.IntStream;
  * @param offsets looks up an offset on the partition's leader
  */
 public record OffsetResetService(
-        GroupService groups,
+        Vertx vertx,
+        GroupAdminService admin,
         BiFunction<PartitionRef, OffsetQuery, Future<Outcome<Long>>> offsets,
         ClusterView cluster) {
     /** Keeps the lookups of a large topic below the limit of calls in flight to one broker. */
@@ -48,14 +53,29 @@ public record OffsetResetService(
     public record Result(ResetPlan plan, List<String> stateTopics) {}
 
     public Future<Outcome<Result>> reset(Permissions caller, Reset reset) {
-        return Future.succeededFuture(validate(caller, reset))
-                .compose(ifDone(topic -> committed(reset, partitions(topic, reset))
-                        .compose(ifDone(committed -> bounds(topic, reset, committed, new ArrayList<>())))
-                        .map(found -> found.flatMap(bounds -> ResetPlan.of(reset.groupId(), reset.target(), bounds)))
-                        .compose(ifDone(plan -> reset.dryRun()
-                                ? Future.succeededFuture(Outcome.done(plan))
-                                : commit(reset.groupId(), topic, plan)))))
-                .map(outcome -> outcome.map(plan -> new Result(plan, stateTopics(reset.groupId(), caller))));
+        return UseCases.attempt(vertx, () -> {
+            rejectIf(caller.denial(Operation.READ, ResourceKind.GROUP, reset.groupId()));
+            rejectIf(caller.denial(Operation.READ, ResourceKind.TOPIC, reset.topic()));
+            TopicRegistration topic = cluster.image()
+                    .topic(reset.topic())
+                    .orElseThrow(() -> new Rejection(
+                            Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + reset.topic() + "' does not exist."));
+            List<Bounds> bounds = new ArrayList<>();
+            for (List<Committed> batch : committed(reset, partitions(topic, reset)).stream()
+                    .gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE))
+                    .toList()) {
+                List<Future<Outcome<Bounds>>> lookups = batch.stream()
+                        .map(each -> UseCases.attempt(vertx, () -> bounds(topic, reset.target(), each)))
+                        .toList();
+                await(Future.all(lookups));
+                lookups.forEach(lookup -> bounds.add(require(lookup.result())));
+            }
+            ResetPlan plan = require(ResetPlan.of(reset.groupId(), reset.target(), bounds));
+            if (!reset.dryRun()) {
+                commit(reset.groupId(), topic, plan);
+            }
+            return new Result(plan, stateTopics(reset.groupId(), caller));
+        });
     }
 
     /** Returns false for a dry run in a cluster that has never had a group, because a dry run must create nothing. */
@@ -63,31 +83,18 @@ public record OffsetResetService(
         return !dryRun || cluster.image().topic(InternalTopics.CONSUMER_OFFSETS).isPresent();
     }
 
-    private Outcome<TopicRegistration> validate(Permissions caller, Reset reset) {
-        Optional<OperationError> denial = caller.denial(Operation.READ, ResourceKind.GROUP, reset.groupId())
-                .or(() -> caller.denial(Operation.READ, ResourceKind.TOPIC, reset.topic()));
-        if (denial.isPresent()) {
-            return new Outcome.Refused<>(denial.get());
-        }
-        Optional<TopicRegistration> topic = cluster.image().topic(reset.topic());
-        if (topic.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + reset.topic() + "' does not exist.");
-        }
-        int count = topic.get().partitions().size();
+    private static List<TopicPartition> partitions(TopicRegistration topic, Reset reset) {
+        int count = topic.partitions().size();
         for (int partition : reset.partitions()) {
             if (partition < 0 || partition >= count) {
-                return Outcome.refused(
+                throw new Rejection(
                         Reason.UNKNOWN_PARTITION,
                         "Partition " + partition + " of topic '" + reset.topic()
                                 + "' does not exist. The partition count is " + count + ".");
             }
         }
-        return Outcome.done(topic.get());
-    }
-
-    private static List<TopicPartition> partitions(TopicRegistration topic, Reset reset) {
         IntStream numbers = reset.partitions().isEmpty()
-                ? IntStream.range(0, topic.partitions().size())
+                ? IntStream.range(0, count)
                 : reset.partitions().stream().mapToInt(Integer::intValue).distinct();
         return numbers.mapToObj(number -> new TopicPartition(topic.name(), number))
                 .toList();
@@ -95,81 +102,48 @@ public record OffsetResetService(
 
     private record Committed(TopicPartition partition, long offset) {}
 
-    private Future<Outcome<List<Committed>>> committed(Reset reset, List<TopicPartition> partitions) {
+    private List<Committed> committed(Reset reset, List<TopicPartition> partitions) {
         String groupId = reset.groupId();
         if (!needsCoordinator(reset.dryRun())) {
-            return Future.succeededFuture(Outcome.done(partitions.stream()
+            return partitions.stream()
                     .map(partition -> new Committed(partition, ResetPlan.NONE))
-                    .toList()));
+                    .toList();
         }
-        return new GroupLookup(groups).requireEmpty(groupId).compose(group -> {
-            if (group instanceof Outcome.Refused<?> refused && refused.error().reason() != Reason.GROUP_ID_NOT_FOUND) {
-                return Steps.rejected(refused.error());
-            }
-            if (group.fold(GroupLookup.EmptyGroup::isShareGroup, absent -> false)) {
-                return Steps.rejected(new OperationError(
-                        Reason.GROUP_ID_NOT_FOUND,
-                        "Group '" + groupId + "' is a share group. Reset it with: millrace group reset-offsets"));
-            }
-            return groups.submit(
-                            groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.of(partitions)))
-                    .map(outcome -> outcome.map(fetched -> fetched.offsets().stream()
-                            .map(each -> new Committed(each.partition(), each.offset()))
-                            .toList()));
-        });
-    }
-
-    /** Adds the bounds of the remaining partitions to those that were found. */
-    private Future<Outcome<List<Bounds>>> bounds(
-            TopicRegistration topic, Reset reset, List<Committed> partitions, List<Bounds> found) {
-        if (found.size() == partitions.size()) {
-            return Future.succeededFuture(Outcome.done(found));
+        Outcome<EmptyGroup> group = admin.findEmpty(groupId);
+        boolean exists = group.fold(_ -> true, error -> error.reason() != Reason.GROUP_ID_NOT_FOUND);
+        if (exists && require(group).isShareGroup()) {
+            throw new Rejection(
+                    Reason.GROUP_ID_NOT_FOUND,
+                    "Group '" + groupId + "' is a share group. Reset it with: millrace group reset-offsets");
         }
-        List<Future<Outcome<Bounds>>> lookups = partitions.stream()
-                .skip(found.size())
-                .limit(PARTITIONS_AT_ONCE)
-                .map(partition -> bounds(topic, reset.target(), partition))
+        return admin.committedOffsets(groupId, Optional.of(partitions)).stream()
+                .map(each -> new Committed(each.partition(), each.offset()))
                 .toList();
-        return Future.all(lookups).compose(all -> {
-            for (Outcome<Bounds> outcome : all.<Outcome<Bounds>>list()) {
-                if (outcome instanceof Outcome.Refused<Bounds> refused) {
-                    return Steps.rejected(refused.error());
-                }
-                found.add(outcome.orElseThrow());
-            }
-            return bounds(topic, reset, partitions, found);
-        });
     }
 
-    private Future<Outcome<Bounds>> bounds(TopicRegistration topic, ResetTarget target, Committed committed) {
+    private Bounds bounds(TopicRegistration topic, ResetTarget target, Committed committed) {
         PartitionRef partition =
                 new PartitionRef(topic.id(), topic.name(), committed.partition().partition(), -1);
-        Future<Outcome<Long>> atTimestamp = target instanceof ResetTarget.Timestamp time
-                ? offsets.apply(
-                        partition, new OffsetQuery.AtTimestamp(time.timestampMs(), FetchIsolation.HIGH_WATERMARK))
-                : Future.succeededFuture(Outcome.done(ResetPlan.NONE));
-        return atTimestamp.compose(ifDone(at -> offsets.apply(partition, new OffsetQuery.Earliest())
-                .compose(ifDone(start -> offsets.apply(partition, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
-                        .map(found -> found.map(
-                                end -> new Bounds(committed.partition(), start, end, committed.offset(), at)))))));
+        long atTimestamp = target instanceof ResetTarget.Timestamp time
+                ? require(offsets.apply(
+                        partition, new OffsetQuery.AtTimestamp(time.timestampMs(), FetchIsolation.HIGH_WATERMARK)))
+                : ResetPlan.NONE;
+        long start = require(offsets.apply(partition, new OffsetQuery.Earliest()));
+        long end = require(offsets.apply(partition, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK)));
+        return new Bounds(committed.partition(), start, end, committed.offset(), atTimestamp);
     }
 
-    private Future<Outcome<ResetPlan>> commit(String groupId, TopicRegistration topic, ResetPlan plan) {
+    private void commit(String groupId, TopicRegistration topic, ResetPlan plan) {
         List<OffsetCommit.PartitionOffset> committed = plan.changes().stream()
                 .map(change -> new OffsetCommit.PartitionOffset(
                         topic.id(), new TopicPartition(change.topic(), change.partition()), change.offset(), -1, ""))
                 .toList();
         OffsetCommit command = new OffsetCommit(groupId, "", Optional.empty(), -1, Optional.empty(), true, committed);
-        return groups.submit(groupId, command).map(outcome -> {
-            if (outcome instanceof Outcome.Refused<?> refused && refused.error().reason() == Reason.UNKNOWN_MEMBER_ID) {
-                return GroupLookup.notEmpty(groupId); // A member has joined in the meantime.
-            }
-            return outcome.flatMap(reply -> reply.partitions().stream()
-                    .flatMap(stored -> stored.error().stream())
-                    .findFirst()
-                    .<Outcome<ResetPlan>>map(Outcome.Refused::new)
-                    .orElse(Outcome.done(plan)));
-        });
+        Outcome<OffsetCommit.Reply> reply = await(admin.groups().submit(groupId, command));
+        if (reply instanceof Outcome.Refused<?> refused && refused.error().reason() == Reason.UNKNOWN_MEMBER_ID) {
+            throw new Rejection(GroupAdminService.notEmptyError(groupId)); // A member has joined in the meantime.
+        }
+        require(reply).partitions().forEach(stored -> rejectIf(stored.error()));
     }
 
     private List<String> stateTopics(String groupId, Permissions caller) {

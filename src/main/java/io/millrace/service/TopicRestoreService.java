@@ -93,7 +93,7 @@ public record TopicRestoreService(
         RestoreTopic command = new RestoreTopic(
                 topic.name(), publicId(topic), restore.newName(), checked.logs(), restore.allowMissing());
         // A transaction that is still ongoing must not commit without the records that the restore aborts.
-        await(drain.abortOngoing(List.of(topic.name()), checked.undrained(), ABORT_TIMEOUT_MS));
+        drain.abortOngoing(List.of(topic.name()), checked.undrained(), ABORT_TIMEOUT_MS);
         TopicRestorePlan done = require(topics.restore(command));
         return deleted.logsKept() ? verify(done, checked) : result(done, checked, checked.missing(), List.of());
     }

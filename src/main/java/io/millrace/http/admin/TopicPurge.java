@@ -1,27 +1,27 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.millrace.common.OperationError;
-import io.millrace.common.RecordAmount;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.OptionalBody;
 import io.millrace.http.PlanId;
+import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.admin.PartitionPurge.PurgedPartition;
 import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.json.Doc;
+import io.millrace.http.json.Range;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
@@ -29,10 +29,7 @@ import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.protection.DeletionProtection;
-import io.millrace.monitoring.LeaderRecords;
-import io.millrace.monitoring.LeaderRecords.Range;
-import io.millrace.partition.service.OffsetService;
-import io.millrace.partition.service.PartitionRef;
+import io.millrace.service.PartitionPurge;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
@@ -43,9 +40,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the first or all records of a topic but keeps the topic. Each broker handles the partitions it leads. Thread-safe because it has no mutable state.
+ * Deletes the first or all records of a topic but keeps the topic. Each broker handles the partitions it leads. Immutable.
+ *
+ * @param partitions rejects deletions if the broker's HTTP API is read-only
  */
-public final class TopicPurge {
+public record TopicPurge(
+        ClusterView cluster,
+        PartitionPurge partitions,
+        ScatterGather nodes,
+        TopicUsage topicUsage,
+        TopicDependents dependents,
+        int nodeId) {
     private static final String EMPTY_HERE = "topic-empty";
 
     /** Has its own name, because a broker of the previous release would ignore the parameters and delete everything. */
@@ -56,14 +61,34 @@ public final class TopicPurge {
 
     /** The offset before which the records of a partition are deleted. */
     public record EndOffset(
-            @io.millrace.http.json.Range(min = 0) int partition,
-            @io.millrace.http.json.Range(min = 0) long offset) {}
+            @Range(min = 0) int partition, @Range(min = 0) long offset) {}
 
     /** Limits a deletion to the records that its plan has counted. */
     @OptionalBody
     public record PlannedRecords(
             @Doc("The end_offsets of the dry run. Later records and other partitions are kept") @Nullable
             List<EndOffset> endOffsets) {}
+
+    public record PurgedPartition(
+            int partition,
+            long records,
+            @JsonInclude(NON_DEFAULT) boolean recordsEstimated,
+            @JsonInclude(NON_NULL) @Nullable Long logStartOffset,
+            @JsonInclude(NON_NULL) @Nullable Long endOffset,
+            @JsonInclude(NON_NULL) @Nullable Integer errorCode,
+            @JsonInclude(NON_NULL) @Nullable String message) {
+        static PurgedPartition of(PartitionPurge.Purged purged) {
+            Optional<Problem> problem = purged.error().map(Problems::of);
+            return new PurgedPartition(
+                    purged.partition(),
+                    purged.amount().records(),
+                    purged.amount().estimated(),
+                    purged.logStartOffset(),
+                    purged.endOffset(),
+                    problem.map(one -> one.code().code()).orElse(null),
+                    problem.map(Problem::detail).orElse(null));
+        }
+    }
 
     public record PurgePlan(
             boolean dryRun,
@@ -81,38 +106,6 @@ public final class TopicPurge {
             List<EndOffset> endOffsets,
 
             @Doc(PlanId.FIELD) String planId) {}
-
-    private final ClusterView cluster;
-    private final TopicViews views;
-    private final PartitionPurge partitions;
-    private final LeaderRecords records;
-    private final ScatterGather nodes;
-    private final TopicUsage topicUsage;
-    private final TopicDependents dependents;
-    private final int nodeId;
-
-    /**
-     * Creates the resource.
-     *
-     * @param offsets rejects deletions if the broker's HTTP API is read-only
-     */
-    public TopicPurge(
-            ClusterView cluster,
-            OffsetService offsets,
-            LeaderRecords records,
-            ScatterGather nodes,
-            TopicUsage topicUsage,
-            TopicDependents dependents,
-            int nodeId) {
-        this.cluster = cluster;
-        this.views = new TopicViews(cluster);
-        this.partitions = new PartitionPurge(offsets);
-        this.records = records;
-        this.nodes = nodes;
-        this.topicUsage = topicUsage;
-        this.dependents = dependents;
-        this.nodeId = nodeId;
-    }
 
     public void addTo(RouteTable.Builder routes) {
         nodes.serve(EMPTY_HERE, this::purgeLocal);
@@ -135,7 +128,7 @@ public final class TopicPurge {
     }
 
     private Future<PurgePlan> purge(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
+        TopicRegistration topic = new TopicViews(cluster).topic(request);
         String planId = PlanId.verify(request, "topic " + topic.name(), topic.id());
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
@@ -196,22 +189,21 @@ public final class TopicPurge {
     }
 
     private Future<List<PurgedPartition>> purgeLocal(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
+        TopicRegistration topic = new TopicViews(cluster).topic(request);
         PlanId.verify(request, "topic " + topic.name(), topic.id());
         Optional<Map<Integer, Long>> planned = plannedEnds(request);
-        boolean dryRun = request.dryRun();
-        List<Future<PurgedPartition>> emptied =
+        Map<Integer, PartitionPurge.Bound> bounds =
                 selected(cluster.image().topic(topic.id()).orElse(topic), request).stream()
                         .filter(partition -> partition.leader() == nodeId)
-                        .map(partition -> partitions.purge(
-                                new PartitionRef(topic.id(), topic.name(), partition.partition(), -1),
-                                planned.map(ends -> PartitionPurge.Bound.before(
-                                                ends.getOrDefault(partition.partition(), 0L)))
-                                        .orElseGet(() -> bound(request)),
-                                range -> count(topic, range),
-                                dryRun))
-                        .toList();
-        return Future.all(emptied).map(all -> all.list());
+                        .map(PartitionRegistration::partition)
+                        .collect(Collectors.toMap(
+                                partition -> partition,
+                                partition -> planned.map(
+                                                ends -> PartitionPurge.Bound.before(ends.getOrDefault(partition, 0L)))
+                                        .orElseGet(() -> bound(request))));
+        return partitions
+                .purge(topic, bounds, request.dryRun())
+                .map(purged -> purged.stream().map(PurgedPartition::of).toList());
     }
 
     private static List<PartitionRegistration> selected(TopicRegistration topic, ApiRequest request) {
@@ -241,15 +233,5 @@ public final class TopicPurge {
                     ProblemCode.BAD_PARAMETER, "The parameter " + name + " is empty. Specify a number.");
         }
         return Optional.of(value);
-    }
-
-    /** Fails if the partition would refuse the deletion. */
-    private Future<RecordAmount> count(TopicRegistration topic, Range range) {
-        Problems.throwIfPresent(records.deletionError(topic, range.partition(), range.toOffsetExclusive())
-                .map(message -> new OperationError(OperationError.Reason.POLICY_VIOLATION, message)));
-        return records.count(topic, List.of(range))
-                .map(counted -> counted.isEmpty()
-                        ? RecordAmount.ofOffsets(range.toOffsetExclusive() - range.fromOffset())
-                        : counted.get(0).amount());
     }
 }

@@ -6,11 +6,7 @@ import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.PlanId;
@@ -25,11 +21,10 @@ import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.monitoring.UnavailablePartitions;
-import io.millrace.service.GroupLookup;
+import io.millrace.service.GroupAdminService;
 import io.millrace.service.OffsetResetService;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -38,15 +33,13 @@ import java.util.function.Supplier;
  */
 public final class AdminGroupResource {
 
-    private final GroupService groups;
-    private final ShareStartOffsets shareOffsets;
+    private final GroupAdminService admin;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
     private final ClusterView cluster;
     private final ScatterGather nodes;
     private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
-    private final GroupLookup lookup;
     private final OffsetResetService reset;
     private final RecordCounts counts;
 
@@ -61,8 +54,7 @@ public final class AdminGroupResource {
             @Doc(PlanId.FIELD) String planId) {}
 
     public AdminGroupResource(
-            GroupService groups,
-            ShareStartOffsets shareOffsets,
+            GroupAdminService admin,
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
             ClusterView cluster,
@@ -72,20 +64,18 @@ public final class AdminGroupResource {
             OffsetResetService reset,
             RecordCounts counts) {
         this.counts = counts;
-        this.groups = groups;
-        this.shareOffsets = shareOffsets;
+        this.admin = admin;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
         this.cluster = cluster;
         this.nodes = nodes;
         this.diagnostics = diagnostics;
         this.unavailable = unavailable;
-        this.lookup = new GroupLookup(groups);
         this.reset = reset;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        new GroupList(groups, diagnostics, unavailable, nodes).addTo(routes);
+        new GroupList(admin.groups(), diagnostics, unavailable, nodes).addTo(routes);
         nodes.serveSync(TopicGroup.LOCAL, query -> TopicGroup.local(diagnostics, unavailable.get(), query.topic()));
         CoordinatorForwarding forwarding = new CoordinatorForwarding(coordinators, forwarded);
         routes.get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), "Lists the groups that consume a topic")
@@ -122,7 +112,7 @@ public final class AdminGroupResource {
     }
 
     private Future<GroupDetails> describe(ApiRequest request) {
-        return lookup.<GroupDetails>describe(
+        return admin.<GroupDetails>describe(
                         request.pathParameter("group"),
                         consumer -> GroupDetails.of(consumer, cluster.image(), request.permissions()),
                         GroupDetails::of,
@@ -146,32 +136,7 @@ public final class AdminGroupResource {
     private Future<GroupDeletion> delete(ApiRequest request) {
         String groupId = request.pathParameter("group");
         boolean dryRun = request.dryRun();
-        return lookup.requireEmpty(groupId)
-                .map(Problems::valueOf)
-                .compose(group -> group.isShareGroup() ? startOffsets(groupId) : committedOffsets(groupId))
-                .map(offsets -> new GroupDeletion(dryRun, groupId, PlanId.verify(request, "group " + groupId, offsets)))
-                .compose(plan -> dryRun
-                        ? Future.succeededFuture(plan)
-                        : groups.submit(groupId, new DeleteGroup(groupId))
-                                .map(Problems::valueOf)
-                                .map(plan));
-    }
-
-    private Future<List<String>> startOffsets(String groupId) {
-        return shareOffsets
-                .startOffsets(groupId)
-                .map(found -> Problems.valueOf(found).entrySet().stream()
-                        .map(String::valueOf)
-                        .sorted()
-                        .toList());
-    }
-
-    /** A group has no ID, but one that is used or created again has other offsets. */
-    private Future<List<String>> committedOffsets(String groupId) {
-        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.empty()))
-                .map(fetched -> Problems.valueOf(fetched).offsets().stream()
-                        .map(one -> one.partition() + ":" + one.offset())
-                        .sorted()
-                        .toList());
+        return admin.delete(groupId, dryRun, offsets -> PlanId.verify(request, "group " + groupId, offsets))
+                .map(planId -> new GroupDeletion(dryRun, groupId, Problems.valueOf(planId)));
     }
 }
