@@ -131,6 +131,8 @@ public record OperationError(Reason reason, String message, List<RecordError> re
         NO_OFFSET_FOR_PARTITION,
         OUT_OF_MEMORY,
         UNSUPPORTED_VERSION,
+        /** Something that the request needs has not started yet. */
+        NOT_READY,
         SHUTTING_DOWN,
         UNKNOWN_SERVER_ERROR;
 

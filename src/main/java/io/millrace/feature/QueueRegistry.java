@@ -1,16 +1,18 @@
 package io.millrace.feature;
 
-import io.millrace.http.CallerPermissions;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.service.Permissions;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
- * The queues of a cluster, for resource files. A queue is a share group and the topic that it consumes. Futures fail with a
- * {@code RequestRejectedException}. Implementations are thread-safe.
+ * The queues of a cluster, for resource files. A queue is a share group and the topic that it consumes. A call to another broker
+ * can fail a future with a {@code RequestRejectedException}. Implementations are thread-safe.
  */
 public interface QueueRegistry {
     /** What a user chooses for a queue. An empty value keeps the current one, or the default. Immutable. */
@@ -49,9 +51,18 @@ public interface QueueRegistry {
     /** Returns the topics of a queue's share group, if it exists. Fails if the name is that of another type of group. */
     Future<List<String>> topicsOf(String name);
 
-    /** Creates the share group of a queue whose topic and group configs exist. Repeating it changes nothing. */
-    Future<Void> createGroup(String name);
+    /** Creates the share group of a queue whose topic and group configs exist, and returns its name. Repeating it changes nothing. */
+    Future<Outcome<String>> createGroup(String name);
 
-    /** Deletes a queue, with the permissions of the caller. */
-    Future<Deletion> delete(String name, boolean keepTopic, CallerPermissions caller, boolean dryRun);
+    /**
+     * Deletes a queue, with the permissions of the caller.
+     *
+     * @param identify returns the plan ID for the identities of the affected topics, or rejects them
+     */
+    Future<Outcome<Deletion>> delete(
+            String name,
+            boolean keepTopic,
+            Permissions caller,
+            boolean dryRun,
+            Function<List<Object>, String> identify);
 }

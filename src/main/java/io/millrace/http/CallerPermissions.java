@@ -89,16 +89,27 @@ public final class CallerPermissions implements Permissions {
 
     /** Rejects the request unless the caller may create this topic or any topic. */
     public void requireCreation(String topic) {
+        Problems.throwIfPresent(creationDenial(topic));
+    }
+
+    /** The permission is not recorded, because it is no longer needed once the topic exists. */
+    @Override
+    public Optional<OperationError> creationDenial(String topic) {
         if (caller.scope().isPresent()) {
-            throw new RequestRejectedException(
-                    ProblemCode.TOPIC_NOT_FOUND,
-                    "Topic '" + topic
-                            + "' does not exist, and an API token cannot create topics. Create it with: millrace topic create");
+            return Optional.of(
+                    new OperationError(
+                            OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                            "Topic '" + topic
+                                    + "' does not exist, and an API token cannot create topics. Create it with: millrace topic create"));
         }
-        if (!access.allowsOnCluster(Operation.CREATE)) {
-            rejectIfMissing(RoutePermission.onTopic(
-                    Operation.CREATE, topic)); // The permission is no longer needed once the topic exists.
-        }
+        return access.allowsOnCluster(Operation.CREATE)
+                ? Optional.empty()
+                : denial(Operation.CREATE, ResourceKind.TOPIC, topic);
+    }
+
+    @Override
+    public String denialMessage(Operation operation, ResourceKind kind, String name) {
+        return new RoutePermission(operation, kind, name).denialMessage(caller.principal());
     }
 
     private void rejectIfMissing(RoutePermission routePermission) {

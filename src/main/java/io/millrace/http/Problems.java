@@ -50,7 +50,7 @@ public final class Problems {
             case TOPIC_DELETION_DISABLED -> ProblemCode.READ_ONLY;
             case THROTTLED, GROUP_MAX_SIZE_REACHED -> ProblemCode.THROTTLED;
             case TIMED_OUT -> ProblemCode.TIMED_OUT;
-            case SHUTTING_DOWN -> ProblemCode.NOT_READY;
+            case NOT_READY, SHUTTING_DOWN -> ProblemCode.NOT_READY;
             case NOT_LEADER,
                     SEPARATED,
                     LEADER_NOT_AVAILABLE,

@@ -11,6 +11,12 @@ public interface Permissions {
     /** Returns the error for a caller who lacks this permission. */
     Optional<OperationError> denial(Operation operation, ResourceKind kind, String name);
 
+    /** Returns the error for a caller who may create neither this topic nor any topic. */
+    Optional<OperationError> creationDenial(String topic);
+
+    /** Returns the message that names a permission as missing, also for a resource that the caller may not see. */
+    String denialMessage(Operation operation, ResourceKind kind, String name);
+
     boolean canSeeTopic(String name);
 
     boolean mayRead(String topic);

@@ -1,5 +1,6 @@
 package io.millrace.testkit;
 
+import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.server.MillraceBroker;
@@ -18,22 +19,26 @@ public final class HttpNode implements AutoCloseable {
 
     /** Starts a node and returns when it serves clients; {@code settings} are names and values in turn. */
     public static HttpNode start(Path dir, String... settings) throws IOException {
-        return start(BrokerConfig.defaults(), dir, settings);
+        return start(SystemClock.INSTANCE, dir, settings);
+    }
+
+    public static HttpNode start(Clock clock, Path dir, String... settings) throws IOException {
+        return start(BrokerConfig.defaults(), clock, dir, settings);
     }
 
     /** As {@link #start(Path, String...)}, with the routes under {@code /testing}. */
     public static HttpNode startTestBroker(Path dir, String... settings) throws IOException {
-        return start(BrokerConfig.defaults().asTestBroker(), dir, settings);
+        return start(BrokerConfig.defaults().asTestBroker(), SystemClock.INSTANCE, dir, settings);
     }
 
-    private static HttpNode start(BrokerConfig base, Path dir, String... settings) throws IOException {
+    private static HttpNode start(BrokerConfig base, Clock clock, Path dir, String... settings) throws IOException {
         BrokerConfig config = base.with("listeners", "PLAINTEXT://127.0.0.1:0")
                 .with("http.port", "0")
                 .with("log.dirs", dir.toString());
         for (int index = 0; index < settings.length; index += 2) {
             config = config.with(settings[index], settings[index + 1]);
         }
-        return new HttpNode(MillraceBroker.start(config, SystemClock.INSTANCE));
+        return new HttpNode(MillraceBroker.start(config, clock));
     }
 
     /** Where Kafka clients begin. */

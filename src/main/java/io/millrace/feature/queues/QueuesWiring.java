@@ -20,8 +20,8 @@ import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.dlq.MirroredDlqAdmission;
 import io.millrace.feature.queues.http.admin.QueueAdminResource;
-import io.millrace.feature.queues.http.admin.QueueService;
-import io.millrace.feature.queues.http.admin.QueueStart;
+import io.millrace.feature.queues.http.admin.QueueGroups;
+import io.millrace.feature.queues.http.admin.QueueReports;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
 import io.millrace.feature.queues.http.dlq.UnresolvedDeadLetters;
 import io.millrace.feature.queues.http.queue.QueueCountsResource;
@@ -36,6 +36,7 @@ import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.feature.queues.service.GroupCreation;
 import io.millrace.feature.queues.service.GroupDefaults;
+import io.millrace.feature.queues.service.QueueService;
 import io.millrace.feature.queues.service.ShareConsumer;
 import io.millrace.feature.queues.state.MirroredShareGroup;
 import io.millrace.feature.queues.state.ShareOffsets;
@@ -168,14 +169,17 @@ final class QueuesWiring implements BrokerFeature {
         QueueCountsResource counts = new QueueCountsResource(
                 broker.clock(), cluster, leaders, http.services().logViews());
         counts.addTo(routes);
+        QueueGroups groups = new QueueGroups(broker.vertx(), broker.clock(), http);
         QueueService queues = new QueueService(
                 broker.vertx(),
                 broker.clock(),
-                http,
-                counts,
-                new QueueStart(broker.vertx(), broker.clock(), started().offsets(), routed));
+                http.services(),
+                http.mutatingServices(),
+                groups,
+                started().offsets(),
+                routed);
         context.extensions().provide(QueueRegistry.class, queues);
-        new QueueAdminResource(queues).addTo(routes);
+        new QueueAdminResource(queues, new QueueReports(http.services(), groups, counts)).addTo(routes);
         new ShareGroupResource(
                         shares,
                         started().offsets(),

@@ -119,7 +119,7 @@ public final class ErrorCodes {
             case FENCED_STATE_EPOCH -> Errors.FENCED_STATE_EPOCH;
             case STREAMS_INVALID_TOPOLOGY -> Errors.STREAMS_INVALID_TOPOLOGY;
             case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_VERSION;
-            case SHUTTING_DOWN -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case NOT_READY, SHUTTING_DOWN -> Errors.NOT_LEADER_OR_FOLLOWER;
             // What Kafka returns when remote storage fails; its clients log it and retry.
             case UNKNOWN_SERVER_ERROR, RECORDS_UNREADABLE -> Errors.UNKNOWN_SERVER_ERROR;
         };

@@ -31,7 +31,7 @@ final class PendingCommand<R> {
     private volatile @Nullable OperationError expiry;
     private @Nullable Outcome<R> reply;
     private boolean hasChanges;
-    private volatile boolean committed;
+    private Runnable onCommit = () -> {};
     private int conflicts;
 
     PendingCommand(Command<R> command, Promise<Outcome<R>> promise) {
@@ -52,9 +52,9 @@ final class PendingCommand<R> {
         return stage.get() == Stage.ENDED;
     }
 
-    /** Returns whether the command has changed the metadata. Any thread may call this. */
-    boolean hasCommitted() {
-        return committed;
+    /** Sets what runs if the command changes the metadata, before its caller has the result. Call it before queuing the command. */
+    void onCommit(Runnable action) {
+        onCommit = action;
     }
 
     /** Keeps the command from expiring. Returns false if it already has. */
@@ -93,7 +93,9 @@ final class PendingCommand<R> {
     /** Completes the command with the result of its last evaluation. */
     void reply() {
         if (reply != null && end()) {
-            committed = hasChanges;
+            if (hasChanges) {
+                onCommit.run();
+            }
             promise.tryComplete(reply);
         }
     }

@@ -87,14 +87,16 @@ public final class RequestScope {
     static void attach(Vertx vertx, PendingCommand<?> command, Future<?> result, Supplier<String> whyWaiting) {
         RequestScope scope = current();
         if (scope != null) {
+            command.onCommit(() -> scope.halfDone = true);
             scope.watch(vertx, result, () -> command.expire(expired(whyWaiting.get())));
-            result.onSuccess(replied -> scope.note(command));
         }
     }
 
-    private void note(PendingCommand<?> command) {
-        if (command.hasCommitted()) {
-            halfDone = true;
+    /** Tells the current request, if there is one, that it has changed something other than metadata, such as a group. */
+    public static void onOtherChange() {
+        RequestScope scope = current();
+        if (scope != null) {
+            scope.halfDone = true;
         }
     }
 

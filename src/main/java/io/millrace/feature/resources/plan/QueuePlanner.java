@@ -9,6 +9,8 @@ import io.millrace.feature.resources.file.Declaration.Queue;
 import io.millrace.feature.resources.file.Declaration.Topic;
 import io.millrace.feature.resources.plan.Change.Verb;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.PlanId;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.metadata.TopicRegistration;
@@ -83,7 +85,7 @@ final class QueuePlanner {
                     adopts ? "each record of the existing topic is a job" : "",
                     RoutePermission.onGroup(Operation.READ, name),
                     new Action.Call(
-                            () -> attempt(() -> registry.createGroup(name).map(name)))));
+                            () -> attempt(() -> registry.createGroup(name).map(Problems::valueOf)))));
         }
         return true;
     }
@@ -182,8 +184,7 @@ final class QueuePlanner {
     }
 
     private void prune(String name) {
-        Outcome<QueueRegistry.Deletion> planned =
-                attempt(() -> registry.delete(name, draft.topics().containsKey(name), caller, true));
+        Outcome<QueueRegistry.Deletion> planned = delete(name, draft.topics().containsKey(name), true);
         if (planned instanceof Outcome.Refused<QueueRegistry.Deletion> refused) {
             draft.error(new PlanError(target(name), 0, refused.error()));
             return;
@@ -198,8 +199,13 @@ final class QueuePlanner {
                         keepTopic ? "its topic is kept" : "with its topic",
                         deletion.changes(),
                         RoutePermission.onGroup(Operation.DELETE, name),
-                        new Action.Call(() -> attempt(() -> registry.delete(name, keepTopic, caller, false))))
+                        new Action.Call(() -> delete(name, keepTopic, false)))
                 .about(deletion.planId()));
+    }
+
+    private Outcome<QueueRegistry.Deletion> delete(String name, boolean keepTopic, boolean dryRun) {
+        return attempt(() ->
+                registry.delete(name, keepTopic, caller, dryRun, PlanId::of).map(Problems::valueOf));
     }
 
     private <T> Outcome<T> attempt(Supplier<Future<T>> call) {

@@ -12,7 +12,9 @@ import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.queues.service.QueueCalls;
 import io.millrace.http.AsyncLoop;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -20,18 +22,21 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.Gathered;
+import io.millrace.http.dependents.TopicDependent;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 
 /** Reads, creates and deletes the share groups of queues, on their coordinators. Thread-safe because it has no mutable state. */
-final class QueueGroups {
+public final class QueueGroups implements QueueCalls {
     private static final BrokerCall<Name, Group> VIEW = BrokerCall.of("queue-group", Name.class, Group.class);
     private static final BrokerCall<Name, Group> CREATE = BrokerCall.of("queue-group-create", Name.class, Group.class);
     private static final BrokerCall<Removal, BrokerCall.None> DELETE =
@@ -55,47 +60,11 @@ final class QueueGroups {
     private final Clock clock;
     private final HttpContext http;
 
-    /**
-     * A group of any type. Immutable.
-     *
-     * @param type empty if the group does not exist
-     * @param consumers the members with a session of their own
-     * @param polled whether the application API has used the group within the session timeout
-     */
-    record Group(String name, String type, List<String> topics, int consumers, boolean polled) {
-        static Group missing(String name) {
-            return new Group(name, "", List.of(), 0, false);
-        }
-
-        static Group of(GroupView view) {
-            List<String> members = view.members().stream()
-                    .map(ViewGroups.MemberView::memberId)
-                    .filter(id -> !id.equals(CREATOR))
-                    .toList();
-            int sessionless = (int) members.stream()
-                    .filter(id -> id.startsWith(ShareGroupHeartbeat.SESSIONLESS_PREFIX))
-                    .count();
-            List<String> topics = view.partitions().stream()
-                    .map(partition -> partition.partition().topic())
-                    .distinct()
-                    .toList();
-            return new Group(view.groupId(), view.type(), topics, members.size() - sessionless, sessionless > 0);
-        }
-
-        boolean exists() {
-            return !type.isEmpty();
-        }
-
-        boolean hasOtherType() {
-            return exists() && !type.equalsIgnoreCase("share");
-        }
-    }
-
     record Name(String group) {}
 
     record Removal(String group, boolean removeMembers) {}
 
-    QueueGroups(Vertx vertx, Clock clock, HttpContext http) {
+    public QueueGroups(Vertx vertx, Clock clock, HttpContext http) {
         this.vertx = vertx;
         this.clock = clock;
         this.http = http;
@@ -112,18 +81,18 @@ final class QueueGroups {
                                         .toList()));
     }
 
-    /** Returns a queue's share group, which need not exist. Fails if the name is taken by another type of group. */
-    Future<Group> find(String name) {
+    @Override
+    public Future<Group> findGroup(String name) {
         Problems.throwIfPresent(InternalGroups.changeError(name));
         if (http.services()
                 .cluster()
                 .image()
                 .topic(InternalTopics.CONSUMER_OFFSETS)
                 .isEmpty()) {
-            return Future.succeededFuture(Group.missing(name));
+            return Future.succeededFuture(missing(name));
         }
         return call(name, VIEW, new Name(name)).map(group -> {
-            if (group.hasOtherType()) {
+            if (group.exists() && !group.type().equalsIgnoreCase("share")) {
                 throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
                         "Group '" + name + "' is not a share group, so no queue can have its name.");
@@ -132,21 +101,45 @@ final class QueueGroups {
         });
     }
 
-    Future<Void> create(String name) {
-        return call(name, CREATE, new Name(name)).mapEmpty();
+    @Override
+    public Future<?> createGroup(String name) {
+        return call(name, CREATE, new Name(name));
     }
 
-    Future<Void> delete(String name, boolean removeMembers) {
-        return call(name, DELETE, new Removal(name, removeMembers)).mapEmpty();
+    @Override
+    public Future<?> deleteGroup(String name, boolean removeMembers) {
+        return call(name, DELETE, new Removal(name, removeMembers));
     }
 
     Future<Gathered<Group>> shareGroups() {
         return http.brokers().queryLeaders(SHARE_GROUPS, BrokerCall.NONE, InternalTopics.CONSUMER_OFFSETS);
     }
 
-    /** Returns the groups of any type that consume a topic, or have offsets in it. */
-    Future<Gathered<Group>> readersOf(String topic) {
-        return http.brokers().queryLeaders(READERS, new OfTopic(topic), InternalTopics.CONSUMER_OFFSETS);
+    @Override
+    public Future<List<Group>> readersOf(String topic) {
+        return http.brokers()
+                .queryLeaders(READERS, new OfTopic(topic), InternalTopics.CONSUMER_OFFSETS)
+                .map(readers -> {
+                    if (!readers.unresponsive().isEmpty()) {
+                        throw new RequestRejectedException(
+                                ProblemCode.NOT_READY,
+                                "Brokers " + readers.unresponsive()
+                                        + " did not respond, so it is unknown whether other groups read topic " + topic
+                                        + ". Retry, or keep the topic.");
+                    }
+                    return readers.results();
+                });
+    }
+
+    @Override
+    public Future<Optional<String>> dependentOf(TopicRegistration topic) {
+        return http.dependents()
+                .of(List.of(topic), CallerPermissions.INTERNAL)
+                .map(dependents -> dependents.stream()
+                        .map(TopicDependent::kind)
+                        .filter(kind -> kind != TopicDependent.Kind.SCHEMA)
+                        .findFirst()
+                        .map(kind -> kind.name().toLowerCase(Locale.ROOT)));
     }
 
     /** Repeats a call while the coordinator is unavailable. */
@@ -173,8 +166,27 @@ final class QueueGroups {
                 .groups()
                 .submit(name, new ViewGroups(List.of(name)))
                 .map(found -> isNotFound(found)
-                        ? Group.missing(name)
-                        : Group.of(Problems.valueOf(found).groups().get(0)));
+                        ? missing(name)
+                        : groupOf(Problems.valueOf(found).groups().get(0)));
+    }
+
+    private static Group missing(String name) {
+        return new Group(name, "", List.of(), 0, false);
+    }
+
+    private static Group groupOf(GroupView view) {
+        List<String> members = view.members().stream()
+                .map(ViewGroups.MemberView::memberId)
+                .filter(id -> !id.equals(CREATOR))
+                .toList();
+        int sessionless = (int) members.stream()
+                .filter(id -> id.startsWith(ShareGroupHeartbeat.SESSIONLESS_PREFIX))
+                .count();
+        List<String> topics = view.partitions().stream()
+                .map(partition -> partition.partition().topic())
+                .distinct()
+                .toList();
+        return new Group(view.groupId(), view.type(), topics, members.size() - sessionless, sessionless > 0);
     }
 
     private static boolean isNotFound(Outcome<?> outcome) {

@@ -1,7 +1,4 @@
-/**
- * Creates, lists and deletes queues. A queue has no state of its own: it is a share group, that group's configs, and its topic.
- * Every change can be repeated, so a request that fails halfway is completed by the next.
- */
+/** The routes that create, list and delete queues, and their calls to other brokers. */
 @NullMarked
 package io.millrace.feature.queues.http.admin;
 

@@ -1,25 +1,27 @@
-package io.millrace.feature.queues.http.admin;
+package io.millrace.feature.queues.service;
 
+import static io.millrace.common.concurrent.UseCases.await;
+import static io.millrace.common.concurrent.UseCases.rejectIf;
+import static io.millrace.common.concurrent.UseCases.require;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.concurrent.UseCases.Rejection;
 import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.BrokerServices;
-import io.millrace.feature.HttpContext;
-import io.millrace.feature.QueueRegistry.Settings;
-import io.millrace.feature.queues.http.admin.QueueGroups.Group;
-import io.millrace.http.AsyncLoop;
-import io.millrace.http.CallerPermissions;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.Problems;
-import io.millrace.http.RequestRejectedException;
-import io.millrace.http.RoutePermission;
+import io.millrace.feature.queues.service.QueueCalls.Group;
+import io.millrace.feature.queues.service.QueueService.Create;
+import io.millrace.feature.queues.service.QueueService.Creation;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.security.access.Operation;
-import io.vertx.core.Future;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.service.Permissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,37 +32,29 @@ import java.util.stream.Stream;
 
 /**
  * Creates one queue, or changes its settings. Everything is validated first. The group configs are stored before the topic exists, so
- * no worker finds the queue without them. Confined to its request.
+ * no worker finds the queue without them. Confined to its use case.
  */
 final class QueueCreation {
-    private final HttpContext http;
+    private final QueueService queues;
     private final QueueConfigs configs;
-    private final QueueGroups groups;
     private final String name;
-    private final QueueRequest request;
-    private final CallerPermissions caller;
+    private final Create request;
+    private final Permissions caller;
 
     private final List<String> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private List<AlterConfig> alterations = List.of();
     private List<CreateTopic> topics = List.of();
 
-    QueueCreation(
-            HttpContext http,
-            QueueConfigs configs,
-            QueueGroups groups,
-            String name,
-            QueueRequest request,
-            CallerPermissions caller) {
-        this.http = http;
-        this.configs = configs;
-        this.groups = groups;
-        this.name = name;
+    QueueCreation(QueueService queues, Create request, Permissions caller) {
+        this.queues = queues;
+        this.configs = queues.configs();
+        this.name = request.settings().name();
         this.request = request;
         this.caller = caller;
     }
 
-    Future<QueuePlan> run(ClusterImage image, Group group, boolean dryRun) {
+    Creation run(ClusterImage image, Group group, boolean dryRun) {
         boolean createsGroup = group.topics().isEmpty();
         Optional<TopicRegistration> topic = image.topic(name);
         boolean exists = !createsGroup || topic.filter(QueueConfigs::isOwnTopic).isPresent();
@@ -76,31 +70,31 @@ final class QueueCreation {
         } else if (createsGroup) {
             changes.add("Subscribe share group " + name + " to the topic.");
         }
-        QueuePlan plan = new QueuePlan(dryRun, name, changes, notes, List.of(), exists && !alterations.isEmpty(), null);
-        return submit(http.services(), true)
-                .compose(valid -> dryRun
-                        ? Future.succeededFuture()
-                        : submit(http.mutatingServices(), false)
-                                .compose(stored -> createsGroup ? groups.create(name) : Future.succeededFuture()))
-                .map(plan);
+        submit(queues.services(), true);
+        if (!dryRun) {
+            submit(queues.mutating(), false);
+            if (createsGroup) {
+                await(queues.calls().createGroup(name));
+                RequestScope.onOtherChange();
+            }
+        }
+        return new Creation(changes, notes, exists && !alterations.isEmpty());
     }
 
     /** The usual response for a hidden topic, that it does not exist, would explain nothing here. */
     private void requireVisibleTopic() {
         if (!caller.canSeeTopic(name)) {
-            throw new RequestRejectedException(
-                    ProblemCode.NOT_ALLOWED,
-                    RoutePermission.onTopic(Operation.DESCRIBE, name)
-                            .denialMessage(caller.caller().principal()));
+            throw new Rejection(
+                    Reason.TOPIC_NOT_ALLOWED, caller.denialMessage(Operation.DESCRIBE, ResourceKind.TOPIC, name));
         }
         if (InternalTopics.contains(name)) {
-            throw new RequestRejectedException(
-                    ProblemCode.UNPROCESSABLE, "Topic " + name + " is internal. Use another name for the queue.");
+            throw new Rejection(
+                    Reason.INVALID_REQUEST, "Topic " + name + " is internal. Use another name for the queue.");
         }
     }
 
     private void planTopic() {
-        caller.requireCreation(name);
+        rejectIf(caller.creationDenial(name));
         topics = List.of(new CreateTopic(
                 name,
                 Objects.requireNonNullElse(request.partitions(), CreateTopic.DEFAULT),
@@ -121,7 +115,9 @@ final class QueueCreation {
         if (createsGroup) {
             notes.add("Topic " + name + " exists and is not changed. Each of its records is a job.");
         }
-        if (topic.isView() || !caller.has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, name))) {
+        if (topic.isView()
+                || caller.denial(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name)
+                        .isPresent()) {
             return;
         }
         List<String> holders = QueueConfigs.holders(topic);
@@ -132,27 +128,25 @@ final class QueueCreation {
                             ",",
                             Stream.concat(holders.stream(), Stream.of(name)).toList()));
         }
-        if (http.services().configs().effective(topic).text("cleanup.policy").contains("compact")) {
+        if (queues.services().configs().effective(topic).text("cleanup.policy").contains("compact")) {
             notes.add("The topic is compacted, so a job can be replaced by a later one with its key.");
         }
     }
 
     private void requireNoCounts(String reason) {
         if (request.partitions() != null || request.replicationFactor() != null) {
-            throw new RequestRejectedException(
-                    ProblemCode.ILLEGAL_STATE,
+            throw new Rejection(
+                    Reason.ILLEGAL_STATE,
                     reason + " Omit the partitions and the replication factor, and change them with 'millrace topic'.");
         }
     }
 
     private void planConfigs(ClusterImage image, boolean queueExists) {
         Map<String, String> current = QueueConfigs.storedIn(image, name);
-        Settings settings =
-                new Settings(name, Optional.ofNullable(request.attempts()), Optional.ofNullable(request.backoffMs()));
-        configs.errorOf(settings).ifPresent(error -> {
-            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, error);
+        configs.errorOf(request.settings()).ifPresent(error -> {
+            throw new Rejection(Reason.INVALID_REQUEST, error);
         });
-        Map<String, String> wanted = configs.ofGroup(settings, current);
+        Map<String, String> wanted = configs.ofGroup(request.settings(), current);
         List<ConfigOperation> operations = changed(current, wanted);
         if (!operations.isEmpty()) {
             alterations = List.of(new AlterConfig(new AlterConfig.GroupTarget(name), operations, false));
@@ -186,16 +180,14 @@ final class QueueCreation {
                 .toList();
     }
 
-    private Future<?> submit(BrokerServices services, boolean validateOnly) {
-        return AsyncLoop.forEach(
-                        alterations,
-                        alteration -> services.configs()
-                                .alter(List.of(alteration), validateOnly)
-                                .map(outcomes -> Problems.valueOf(outcomes.get(0))))
-                .compose(altered -> AsyncLoop.forEach(
-                        topics,
-                        topic -> services.topics()
-                                .create(List.of(topic), validateOnly)
-                                .map(outcomes -> Problems.valueOf(outcomes.get(0)))));
+    private void submit(BrokerServices services, boolean validateOnly) {
+        for (AlterConfig alteration : alterations) {
+            require(await(services.configs().alter(List.of(alteration), validateOnly))
+                    .getFirst());
+        }
+        for (CreateTopic topic : topics) {
+            require(await(services.topics().create(List.of(topic), validateOnly))
+                    .getFirst());
+        }
     }
 }

@@ -1,11 +1,10 @@
-package io.millrace.feature.queues.http.admin;
+package io.millrace.feature.queues.service;
 
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.feature.QueueRegistry.Settings;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
-import io.millrace.feature.queues.service.GroupDefaults;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
@@ -15,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The topic and group configs that make up a queue. Immutable. */
-record QueueConfigs(ConfigService service) {
+public record QueueConfigs(ConfigService service) {
     static final String DESCRIPTION_KEY = "description";
     private static final String MAX_BACKOFF_KEY = "share.retry.backoff.max.ms";
 
@@ -43,19 +42,19 @@ record QueueConfigs(ConfigService service) {
     }
 
     /** The description is what permits deleting the topic with its queue. A topic that has lost it is kept. */
-    static boolean isOwnTopic(TopicRegistration topic) {
+    public static boolean isOwnTopic(TopicRegistration topic) {
         return description(topic.name()).equals(topic.overrides().get(DESCRIPTION_KEY));
     }
 
-    static List<String> holders(TopicRegistration topic) {
+    public static List<String> holders(TopicRegistration topic) {
         return HoldSettings.groupsIn(topic.overrides().getOrDefault(HoldSettings.GROUPS_KEY, ""));
     }
 
-    static Map<String, String> storedIn(ClusterImage image, String name) {
+    public static Map<String, String> storedIn(ClusterImage image, String name) {
         return image.dynamicConfigs().groups().getOrDefault(name, Map.of());
     }
 
-    ShareConfig effective(Map<String, String> stored) {
+    public ShareConfig effective(Map<String, String> stored) {
         return GroupOverrides.of(service.effective(), stored).share();
     }
 
