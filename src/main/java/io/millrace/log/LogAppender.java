@@ -208,27 +208,27 @@ final class LogAppender {
 
     private @Nullable AppendOutcome admitAsLeader(int leaderEpoch, AppendOrigin origin)
             throws CorruptRecordException, IOException {
-        ProducerVerdict verdict = state.producers().check(batch, origin);
-        if (verdict instanceof ProducerVerdict.Duplicate duplicate) {
-            return new AppendOutcome.Duplicate(
-                    duplicate.baseOffset(),
-                    duplicate.lastOffset(),
-                    rules.logAppendTime() ? duplicate.timestampMs() : RecordBatch.NO_TIMESTAMP,
-                    state.logStartOffset());
-        }
-        if (verdict instanceof ProducerVerdict.OldDuplicate forgotten) {
-            return new AppendOutcome.OldDuplicate(forgotten.beforeOffset(), state.logStartOffset());
-        }
-        if (verdict instanceof ProducerVerdict.RepeatedMarker) {
-            long last = nextOffset - 1; // The marker's offset is unknown, but it is committed once the whole log is.
-            return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, state.logStartOffset());
-        }
-        if (verdict instanceof ProducerVerdict.Rejected refused) {
-            return reject(refused.error());
-        }
-        batch.baseOffset(nextOffset);
-        batch.leaderEpoch(leaderEpoch);
-        return null;
+        return switch (state.producers().check(batch, origin)) {
+            case ProducerVerdict.Duplicate duplicate ->
+                new AppendOutcome.Duplicate(
+                        duplicate.baseOffset(),
+                        duplicate.lastOffset(),
+                        rules.logAppendTime() ? duplicate.timestampMs() : RecordBatch.NO_TIMESTAMP,
+                        state.logStartOffset());
+            case ProducerVerdict.OldDuplicate forgotten ->
+                new AppendOutcome.OldDuplicate(forgotten.beforeOffset(), state.logStartOffset());
+            case ProducerVerdict.RepeatedMarker _ -> {
+                // The marker's offset is unknown, but it is committed once the whole log is.
+                long last = nextOffset - 1;
+                yield new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, state.logStartOffset());
+            }
+            case ProducerVerdict.Rejected refused -> reject(refused.error());
+            case ProducerVerdict.Accepted _ -> {
+                batch.baseOffset(nextOffset);
+                batch.leaderEpoch(leaderEpoch);
+                yield null;
+            }
+        };
     }
 
     private void write(ByteBuffer bytes, boolean deferred) throws IOException {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * checks for a kind up to that one. Higher kinds wait until an operator finalizes the upgrade; see {@link ClusterView#supports}.
  *
  * <p>To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
- * extend the metadata log codec, {@code ClusterStateBuilder.apply} and {@link ClusterState#toChanges}. {@code MetadataChangeCoverageTest} fails if one of them is forgotten.
+ * add the cases that the compiler asks for. It does not check the decoder or {@link ClusterState#toChanges}; {@code MetadataChangeCoverageTest} does.
  */
 public enum ChangeKind {
     /** The changes that {@code MetadataChangeCodec} numbers itself. */

@@ -110,98 +110,92 @@ final class ClusterStateBuilder {
     }
 
     void apply(MetadataChange change) {
-        if (change instanceof ClusterIdSet named) {
-            clusterId = named.clusterId();
-        } else if (change instanceof TopicCreated created) {
-            put(created.topic());
-            deletions = deletions.withCreated(created.topic().id());
-        } else if (change instanceof PartitionsAdded added) {
-            topic(added.topicId()).ifPresent(topic -> put(topic.withPartitions(added.partitions())));
-        } else if (change instanceof PartitionChanged changed) {
-            replace(changed);
-        } else if (change instanceof TopicConfigChanged config) {
-            topic(config.topicId()).ifPresent(topic -> put(topic.withOverrides(config.overrides())));
-        } else if (change instanceof TopicDeleted gone) {
-            topic(gone.topicId()).ifPresent(this::remove);
-            deletions = deletions.withDeleted(gone.topicId(), Set.copyOf(gone.holders()));
-        } else if (change instanceof DeletedTopicCleared cleared) {
-            deletions = deletions.withoutHolder(cleared.topicId(), cleared.nodeId());
-        } else if (change instanceof DeletedTopicForgotten forgotten) {
-            deletions = deletions.withHolders(forgotten.topicId(), Optional.empty());
-        } else if (change instanceof TopicPurged purged) {
-            deletions = deletions.withPurged(purged);
-        } else if (change instanceof MetadataChange.RestoreStateChanged restore) {
-            deletions = deletions.withState(restore.topicId(), restore.state());
-        } else if (change instanceof MarkersSkipped skipped) {
-            deletions = deletions.withSkipped(skipped);
-        } else if (change instanceof BrokerConfigChanged config) {
-            dynamicConfigs = dynamicConfigs.withBroker(config.nodeId(), config.overrides());
-        } else if (change instanceof GroupConfigChanged config) {
-            dynamicConfigs = dynamicConfigs.withGroup(config.groupId(), config.overrides());
-        } else if (change instanceof ClientMetricsChanged metrics) {
-            dynamicConfigs = dynamicConfigs.withClientMetrics(metrics.subscription(), metrics.overrides());
-        } else if (change instanceof BrokerRegistered registered) {
-            brokers = new HashMap<>(brokers);
-            brokers.put(registered.broker().nodeId(), registered.broker());
-        } else if (change instanceof BrokerUnregistered unregistered) {
-            brokers = new HashMap<>(brokers);
-            brokers.remove(unregistered.nodeId());
-        } else if (change instanceof ControllerElected elected) {
-            controllerId = elected.nodeId();
-            controllerEpoch = elected.controllerEpoch();
-        } else if (change instanceof UserChanged user) {
-            security = security.with(security.users().with(user.user(), user.credentials()));
-        } else if (change instanceof OldPasswordKept kept) {
-            security = security.with(security.users().withOldPassword(kept.user(), kept.password()));
-        } else if (change instanceof SessionsRevoked sessions) {
-            security = security.with(security.users().withRevokedSessions(sessions.revoked()));
-        } else if (change instanceof QuotaChanged quota) {
-            setQuotas(quota.entity(), quota.limits());
-        } else if (change instanceof ApiTokenChanged token) {
-            security = security.withApiToken(token.id(), token.token());
-        } else if (change instanceof TokenChanged token) {
-            security = security.with(security.tokens().with(token.id(), token.token()));
-        } else if (change instanceof SharedSecretSet shared) {
-            security = security.with(security.users().withSecret(shared.secret().reveal()));
-        } else if (change instanceof ProducerIdsAllocated claimed) {
-            nextProducerId = Math.max(nextProducerId, claimed.nextProducerId());
-        } else if (change instanceof KafkaImported taken) {
-            imported = taken.imported();
-            security = security.with(ImportedUsers.merge(imported, security.users()));
-            ImportedAcls.of(imported).forEach(this::setAcls);
-            ImportedQuotas.of(imported).limits().forEach(this::setQuotas);
-            security = security.with(ImportedTokens.of(imported));
-        } else if (change instanceof AclsChanged ruled) {
-            setAcls(ruled.pattern(), ruled.acls());
-        } else if (change instanceof RoleChanged role) {
-            setRoleMembers(role.role(), role.members());
-        } else if (change instanceof FeatureLevelRaised raised) {
-            featureLevel = Math.max(featureLevel, raised.level());
-        } else if (change instanceof MirrorLinked linked) {
-            mirrors = mirrors.with(linked.link());
-            nextProducerId = Math.max(nextProducerId, linked.link().firstProducerId());
-        } else if (change instanceof MirrorUnlinked unlinked) {
-            mirrors = mirrors.without(unlinked.name());
-        } else if (change instanceof MirrorTopicChanged mirror) {
-            mirrors = mirrors.with(mirror.topicId(), mirror.mirror());
-        } else if (change instanceof TierChanged tier) {
-            PartitionId key = new PartitionId(tier.topicId(), tier.partition());
-            remoteLogRanges = tier.range()
-                    .map(mark -> remoteLogRanges.with(key, mark))
-                    .orElseGet(() -> remoteLogRanges.without(key));
-        } else if (change instanceof TopicSoftDeleted soft) {
-            deletions = soft.softDeleted().isEmpty() && byId.containsKey(soft.topicId())
-                    ? deletions.withRestored(soft.topicId())
-                    : deletions.withRestorable(soft.topicId(), soft.softDeleted());
-        } else if (change instanceof SchemaIdsAssigned assigned) {
-            highestSchemaIds = highestSchemaIds.with(assigned.context(), assigned.highestId());
-        } else if (change instanceof MoveChanged changed) {
-            moves = moves.with(changed.move());
-        } else if (change instanceof ViewChanged changed) {
-            changed.view().ifPresentOrElse(this::put, () -> views = views.without(changed.viewId()));
-        } else if (!(change instanceof QuorumElectionsEnabled)) {
-            throw new IllegalArgumentException(
-                    "no rule to apply " + change.getClass().getSimpleName());
+        switch (change) {
+            case ClusterIdSet named -> clusterId = named.clusterId();
+            case TopicCreated created -> {
+                put(created.topic());
+                deletions = deletions.withCreated(created.topic().id());
+            }
+            case PartitionsAdded added ->
+                topic(added.topicId()).ifPresent(topic -> put(topic.withPartitions(added.partitions())));
+            case PartitionChanged changed -> replace(changed);
+            case TopicConfigChanged config ->
+                topic(config.topicId()).ifPresent(topic -> put(topic.withOverrides(config.overrides())));
+            case TopicDeleted gone -> {
+                topic(gone.topicId()).ifPresent(this::remove);
+                deletions = deletions.withDeleted(gone.topicId(), Set.copyOf(gone.holders()));
+            }
+            case DeletedTopicCleared cleared ->
+                deletions = deletions.withoutHolder(cleared.topicId(), cleared.nodeId());
+            case DeletedTopicForgotten forgotten ->
+                deletions = deletions.withHolders(forgotten.topicId(), Optional.empty());
+            case TopicPurged purged -> deletions = deletions.withPurged(purged);
+            case MetadataChange.RestoreStateChanged restore ->
+                deletions = deletions.withState(restore.topicId(), restore.state());
+            case MarkersSkipped skipped -> deletions = deletions.withSkipped(skipped);
+            case BrokerConfigChanged config ->
+                dynamicConfigs = dynamicConfigs.withBroker(config.nodeId(), config.overrides());
+            case GroupConfigChanged config ->
+                dynamicConfigs = dynamicConfigs.withGroup(config.groupId(), config.overrides());
+            case ClientMetricsChanged metrics ->
+                dynamicConfigs = dynamicConfigs.withClientMetrics(metrics.subscription(), metrics.overrides());
+            case BrokerRegistered registered -> {
+                brokers = new HashMap<>(brokers);
+                brokers.put(registered.broker().nodeId(), registered.broker());
+            }
+            case BrokerUnregistered unregistered -> {
+                brokers = new HashMap<>(brokers);
+                brokers.remove(unregistered.nodeId());
+            }
+            case ControllerElected elected -> {
+                controllerId = elected.nodeId();
+                controllerEpoch = elected.controllerEpoch();
+            }
+            case UserChanged user -> security = security.with(security.users().with(user.user(), user.credentials()));
+            case OldPasswordKept kept ->
+                security = security.with(security.users().withOldPassword(kept.user(), kept.password()));
+            case SessionsRevoked sessions ->
+                security = security.with(security.users().withRevokedSessions(sessions.revoked()));
+            case QuotaChanged quota -> setQuotas(quota.entity(), quota.limits());
+            case ApiTokenChanged token -> security = security.withApiToken(token.id(), token.token());
+            case TokenChanged token ->
+                security = security.with(security.tokens().with(token.id(), token.token()));
+            case SharedSecretSet shared ->
+                security = security.with(
+                        security.users().withSecret(shared.secret().reveal()));
+            case ProducerIdsAllocated claimed -> nextProducerId = Math.max(nextProducerId, claimed.nextProducerId());
+            case KafkaImported taken -> {
+                imported = taken.imported();
+                security = security.with(ImportedUsers.merge(imported, security.users()));
+                ImportedAcls.of(imported).forEach(this::setAcls);
+                ImportedQuotas.of(imported).limits().forEach(this::setQuotas);
+                security = security.with(ImportedTokens.of(imported));
+            }
+            case AclsChanged ruled -> setAcls(ruled.pattern(), ruled.acls());
+            case RoleChanged role -> setRoleMembers(role.role(), role.members());
+            case FeatureLevelRaised raised -> featureLevel = Math.max(featureLevel, raised.level());
+            case MirrorLinked linked -> {
+                mirrors = mirrors.with(linked.link());
+                nextProducerId = Math.max(nextProducerId, linked.link().firstProducerId());
+            }
+            case MirrorUnlinked unlinked -> mirrors = mirrors.without(unlinked.name());
+            case MirrorTopicChanged mirror -> mirrors = mirrors.with(mirror.topicId(), mirror.mirror());
+            case TierChanged tier -> {
+                PartitionId key = new PartitionId(tier.topicId(), tier.partition());
+                remoteLogRanges = tier.range()
+                        .map(mark -> remoteLogRanges.with(key, mark))
+                        .orElseGet(() -> remoteLogRanges.without(key));
+            }
+            case TopicSoftDeleted soft ->
+                deletions = soft.softDeleted().isEmpty() && byId.containsKey(soft.topicId())
+                        ? deletions.withRestored(soft.topicId())
+                        : deletions.withRestorable(soft.topicId(), soft.softDeleted());
+            case SchemaIdsAssigned assigned ->
+                highestSchemaIds = highestSchemaIds.with(assigned.context(), assigned.highestId());
+            case MoveChanged changed -> moves = moves.with(changed.move());
+            case ViewChanged changed ->
+                changed.view().ifPresentOrElse(this::put, () -> views = views.without(changed.viewId()));
+            case QuorumElectionsEnabled _ -> {}
         }
     }
 

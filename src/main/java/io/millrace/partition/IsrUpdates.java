@@ -48,21 +48,21 @@ final class IsrUpdates {
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     proposal.isr().stream().map(IsrMember::nodeId).toList());
-        } else if (outcome.get() instanceof IsrOutcome.Rejected rejected) {
-            lastRejection = rejected.error();
-            log.atLevel(rejected.error().equals(previousRejection) ? Level.DEBUG : Level.INFO)
-                    .log(
-                            "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
-                            partition.topicPartition(),
-                            proposal.leaderEpoch(),
-                            before.isr(),
-                            rejected.error().message());
-        } else {
-            logChange(
-                    before,
-                    outcome.get() instanceof IsrOutcome.Accepted accepted
-                            ? accepted.registration()
-                            : ((IsrOutcome.Stale) outcome.get()).current());
+            return;
+        }
+        switch (outcome.get()) {
+            case IsrOutcome.Rejected rejected -> {
+                lastRejection = rejected.error();
+                log.atLevel(rejected.error().equals(previousRejection) ? Level.DEBUG : Level.INFO)
+                        .log(
+                                "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
+                                partition.topicPartition(),
+                                proposal.leaderEpoch(),
+                                before.isr(),
+                                rejected.error().message());
+            }
+            case IsrOutcome.Accepted accepted -> logChange(before, accepted.registration());
+            case IsrOutcome.Stale stale -> logChange(before, stale.current());
         }
     }
 

@@ -131,16 +131,16 @@ final class LeaderAppends {
         AppendOutcome outcome = write(append);
         if (!awaitsIsr(acks)) {
             complete(append, outcome);
-        } else if (outcome instanceof AppendOutcome.Appended appended) {
-            park(append, appended.end().offset(), outcome);
-        } else if (outcome instanceof AppendOutcome.Duplicate duplicate) {
-            park(append, duplicate.lastOffset() + 1, outcome);
-        } else if (outcome instanceof AppendOutcome.OldDuplicate forgotten) {
-            park(append, forgotten.beforeOffset(), outcome);
-        } else if (stopsProducer(outcome)) {
-            park(append, log.logEnd().offset(), outcome); // Until every later leader has the marker.
-        } else {
-            complete(append, outcome);
+            return;
+        }
+        switch (outcome) {
+            case AppendOutcome.Appended appended -> park(append, appended.end().offset(), outcome);
+            case AppendOutcome.Duplicate duplicate -> park(append, duplicate.lastOffset() + 1, outcome);
+            case AppendOutcome.OldDuplicate forgotten -> park(append, forgotten.beforeOffset(), outcome);
+            case AppendOutcome.Rejected _
+            when stopsProducer(outcome) ->
+                park(append, log.logEnd().offset(), outcome); // Until every later leader has the marker.
+            case AppendOutcome.Rejected _ -> complete(append, outcome);
         }
     }
 
@@ -303,9 +303,11 @@ final class LeaderAppends {
             return false;
         }
         int lastSourceEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
-        long original = outcome instanceof AppendOutcome.Duplicate duplicate
-                ? duplicate.lastOffset()
-                : outcome instanceof AppendOutcome.OldDuplicate forgotten ? forgotten.beforeOffset() : NO_RECORDS;
+        long original = switch (outcome) {
+            case AppendOutcome.Duplicate duplicate -> duplicate.lastOffset();
+            case AppendOutcome.OldDuplicate forgotten -> forgotten.beforeOffset();
+            case AppendOutcome.Appended _, AppendOutcome.Rejected _ -> NO_RECORDS;
+        };
         return original != NO_RECORDS
                 && lastSourceEpoch >= 0
                 && log.epochOf(original).orElse(0) <= lastSourceEpoch;
@@ -401,11 +403,10 @@ final class LeaderAppends {
         if (!hasPending()) {
             return;
         }
-        if (answer instanceof LeaderFetchResult.Records) {
-            pending.onHighWatermark(state.highWatermark(), assignment.owner());
-        } else {
-            onTruncated(
-                    answer instanceof LeaderFetchResult.Diverging ? log.logEnd().offset() : NO_RECORDS);
+        switch (answer) {
+            case LeaderFetchResult.Records _ -> pending.onHighWatermark(state.highWatermark(), assignment.owner());
+            case LeaderFetchResult.Diverging _ -> onTruncated(log.logEnd().offset());
+            case LeaderFetchResult.OutOfRange _ -> onTruncated(NO_RECORDS);
         }
     }
 

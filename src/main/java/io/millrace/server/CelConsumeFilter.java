@@ -30,12 +30,12 @@ final class CelConsumeFilter implements ConsumeFilter {
     }
 
     private static RecordFilter compile(String expression) {
-        FilterCompilation result = CelFilters.compile(expression);
-        if (result instanceof FilterCompilation.Invalid invalid) {
-            throw CommandFailure.usage("Invalid --filter at line " + invalid.line() + ", column " + invalid.column()
-                    + ": " + invalid.message());
-        }
-        return ((FilterCompilation.Compiled) result).filter();
+        return switch (CelFilters.compile(expression)) {
+            case FilterCompilation.Invalid invalid ->
+                throw CommandFailure.usage("Invalid --filter at line " + invalid.line() + ", column " + invalid.column()
+                        + ": " + invalid.message());
+            case FilterCompilation.Compiled compiled -> compiled.filter();
+        };
     }
 
     @Override

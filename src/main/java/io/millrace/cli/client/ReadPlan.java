@@ -46,21 +46,22 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
      */
     static long start(
             StartPosition position, TopicPartition partition, long beginning, long endExclusive, long firstSince) {
-        if (position instanceof StartPosition.At at) {
-            if (at.offset() < beginning || at.offset() > endExclusive) {
-                throw CommandFailure.failed("Offset " + at.offset() + " is out of range for " + partition
-                        + ": the log start offset is " + beginning + " and the end offset is " + endExclusive + "."
-                        + at.timestampQuestion().map(question -> " " + question).orElse(""));
+        return switch (position) {
+            case StartPosition.At at -> {
+                if (at.offset() < beginning || at.offset() > endExclusive) {
+                    throw CommandFailure.failed("Offset " + at.offset() + " is out of range for " + partition
+                            + ": the log start offset is " + beginning + " and the end offset is " + endExclusive + "."
+                            + at.timestampQuestion()
+                                    .map(question -> " " + question)
+                                    .orElse(""));
+                }
+                yield at.offset();
             }
-            return at.offset();
-        }
-        if (position instanceof StartPosition.Last last) {
-            return Math.max(beginning, endExclusive - last.count());
-        }
-        if (position instanceof StartPosition.Since) {
-            return firstSince;
-        }
-        return position instanceof StartPosition.End ? endExclusive : beginning;
+            case StartPosition.Last last -> Math.max(beginning, endExclusive - last.count());
+            case StartPosition.Since _ -> firstSince;
+            case StartPosition.End _ -> endExclusive;
+            case StartPosition.Beginning _ -> beginning;
+        };
     }
 
     /** Returns a plan for the partitions of both plans. */

@@ -182,14 +182,12 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             return new ResetTarget.Timestamp(
                     Math.max(0, clock.nowMs() - byDuration.get().toMillis()));
         }
-        StartPosition position = to.orElseThrow();
-        if (position instanceof StartPosition.At at) {
-            return new ResetTarget.Offset(at.offset());
-        }
-        if (position instanceof StartPosition.Since since) {
-            return new ResetTarget.Timestamp(Math.max(0, since.timestampMs()));
-        }
-        return position instanceof StartPosition.End ? new ResetTarget.Latest() : new ResetTarget.Earliest();
+        return switch (to.orElseThrow()) {
+            case StartPosition.At at -> new ResetTarget.Offset(at.offset());
+            case StartPosition.Since since -> new ResetTarget.Timestamp(Math.max(0, since.timestampMs()));
+            case StartPosition.End _ -> new ResetTarget.Latest();
+            case StartPosition.Beginning _, StartPosition.Last _ -> new ResetTarget.Earliest();
+        };
     }
 
     /** A group that does not exist yet may be given initial offsets. */

@@ -31,12 +31,12 @@ record ReadRange(StartPosition from, StartPosition until) {
 
     /** Returns whether the range ends before it starts, as far as the options alone show. */
     boolean isReversed() {
-        if (from instanceof StartPosition.At first && until instanceof StartPosition.At end) {
-            return end.offset() < first.offset();
-        }
-        if (from instanceof StartPosition.Since first && until instanceof StartPosition.Since end) {
-            return end.timestampMs() < first.timestampMs();
-        }
-        return until instanceof StartPosition.Beginning;
+        return switch (until) {
+            case StartPosition.At end -> from instanceof StartPosition.At first && end.offset() < first.offset();
+            case StartPosition.Since end ->
+                from instanceof StartPosition.Since first && end.timestampMs() < first.timestampMs();
+            case StartPosition.Beginning _ -> true;
+            case StartPosition.End _, StartPosition.Last _ -> false;
+        };
     }
 }

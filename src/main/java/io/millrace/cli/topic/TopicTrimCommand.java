@@ -90,13 +90,12 @@ final class TopicTrimCommand implements Callable<Integer> {
     }
 
     private String bound() {
-        if (before instanceof StartPosition.End) {
-            return "";
-        }
-        if (before instanceof StartPosition.Since since) {
-            return "&before_ms=" + Math.max(0, since.timestampMs());
-        }
-        return "&before_offset=" + (before instanceof StartPosition.At at ? at.offset() : 0);
+        return switch (before) {
+            case StartPosition.End _ -> "";
+            case StartPosition.Since since -> "&before_ms=" + Math.max(0, since.timestampMs());
+            case StartPosition.At at -> "&before_offset=" + at.offset();
+            case StartPosition.Beginning _, StartPosition.Last _ -> "&before_offset=0";
+        };
     }
 
     private void requireComplete(PurgePlan result, String outcome) {

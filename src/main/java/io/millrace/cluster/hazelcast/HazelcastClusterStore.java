@@ -163,14 +163,14 @@ public final class HazelcastClusterStore implements ClusterStore {
             Thread.currentThread().interrupt();
             throw new CommitUnknownException("the broker is shutting down", true);
         }
-        if (result instanceof Proposal.Decided decided) {
-            return decided.outcome();
-        }
-        if (result instanceof Proposal.Rejected refused) {
-            throw new IOException("The metadata change was rejected: " + refused.reason());
-        }
-        throw new CommitUnknownException(
-                ((Proposal.Undecided) result).reason(), node.restartRequested().isComplete());
+        return switch (result) {
+            case Proposal.Decided decided -> decided.outcome();
+            case Proposal.Rejected refused ->
+                throw new IOException("The metadata change was rejected: " + refused.reason());
+            case Proposal.Undecided undecided ->
+                throw new CommitUnknownException(
+                        undecided.reason(), node.restartRequested().isComplete());
+        };
     }
 
     private Proposal.Result await(BlockingQueue<Proposal.Result> answer, long deadlineMs) throws InterruptedException {

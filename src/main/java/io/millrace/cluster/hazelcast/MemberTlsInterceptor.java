@@ -136,15 +136,14 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
     /** Installs the TLS handlers in front of Hazelcast's own channel pipeline. */
     ChannelInitializer wrapInitializer(ChannelInitializer hazelcast) {
         return channel -> {
-            Admission entrance = open.remove(channel.socket());
-            if (entrance instanceof Admission.Private secured) {
-                channel.inboundPipeline().addLast(new TlsDecoder(secured.engine()));
-                hazelcast.initChannel(channel);
-                channel.outboundPipeline().addLast(new TlsEncoder(secured.engine()));
-            } else if (entrance instanceof Admission.Plain plain) {
-                initPlain(channel, plain.begun(), hazelcast);
-            } else {
-                throw new IOException("the socket has not passed the handshake handler");
+            switch (open.remove(channel.socket())) {
+                case Admission.Private secured -> {
+                    channel.inboundPipeline().addLast(new TlsDecoder(secured.engine()));
+                    hazelcast.initChannel(channel);
+                    channel.outboundPipeline().addLast(new TlsEncoder(secured.engine()));
+                }
+                case Admission.Plain plain -> initPlain(channel, plain.begun(), hazelcast);
+                case null -> throw new IOException("the socket has not passed the handshake handler");
             }
         };
     }

@@ -71,22 +71,19 @@ final class GroupHeap {
 
     /** Rejects a command that needs more heap than is left. Also marks the group of a command that changes soft state. */
     Optional<OperationError> admit(GroupCommand<?> command) {
-        if (command instanceof JoinGroup join) {
-            return admit(join);
-        } else if (command instanceof SyncGroup sync) {
-            return admit(sync);
-        } else if (command instanceof ConsumerGroupHeartbeat heartbeat) {
-            return admit(heartbeat);
-        } else if (command instanceof ShareGroupHeartbeat heartbeat) {
-            return admit(heartbeat);
-        } else if (command instanceof StreamsGroupHeartbeat heartbeat) {
-            return admit(heartbeat);
-        } else if (command instanceof AlterSharedTopics change) {
-            return admit(change);
-        } else if (command instanceof LeaveGroup leave) {
-            groups.touch(leave.groupId());
-        }
-        return Optional.empty();
+        return switch (command) {
+            case JoinGroup join -> admit(join);
+            case SyncGroup sync -> admit(sync);
+            case ConsumerGroupHeartbeat heartbeat -> admit(heartbeat);
+            case ShareGroupHeartbeat heartbeat -> admit(heartbeat);
+            case StreamsGroupHeartbeat heartbeat -> admit(heartbeat);
+            case AlterSharedTopics change -> admit(change);
+            case LeaveGroup leave -> {
+                groups.touch(leave.groupId());
+                yield Optional.empty();
+            }
+            default -> Optional.empty();
+        };
     }
 
     private Optional<OperationError> admit(JoinGroup join) {

@@ -424,24 +424,24 @@ final class GroupRouter implements GroupCommandHandler {
         if (timer instanceof GroupTimer.OfGroup ofGroup) {
             groups.touch(ofGroup.groupId());
         }
-        if (timer instanceof GroupTimer.Session session) {
-            onSessionTimeout(session, decisionBuilder);
-        } else if (timer instanceof GroupTimer.Revocation revocation) {
-            groups.consumer(revocation.groupId())
-                    .ifPresent(group ->
-                            consumerSessions.onRevocationTimeout(group, revocation.memberId(), decisionBuilder));
-            streams.onRevocationTimeout(revocation, decisionBuilder);
-        } else if (timer instanceof GroupTimer.Rejoin rejoin) {
-            groups.consumer(rejoin.groupId())
-                    .ifPresent(group -> consumerSessions.onRejoinTimeout(group, rejoin.memberId(), decisionBuilder));
-        } else if (timer instanceof GroupTimer.JoinPhase join) {
-            groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinTimeout(group, decisionBuilder));
-        } else if (timer instanceof GroupTimer.SyncPhase sync) {
-            groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncTimeout(group, decisionBuilder));
-        } else if (timer instanceof GroupTimer.OffsetExpiry) {
-            expiry.run(decisionBuilder);
-        } else if (timer instanceof GroupTimer.DeletedTopics) {
-            deletedPartitions.run(decisionBuilder);
+        switch (timer) {
+            case GroupTimer.Session session -> onSessionTimeout(session, decisionBuilder);
+            case GroupTimer.Revocation revocation -> {
+                groups.consumer(revocation.groupId())
+                        .ifPresent(group ->
+                                consumerSessions.onRevocationTimeout(group, revocation.memberId(), decisionBuilder));
+                streams.onRevocationTimeout(revocation, decisionBuilder);
+            }
+            case GroupTimer.Rejoin rejoin ->
+                groups.consumer(rejoin.groupId())
+                        .ifPresent(
+                                group -> consumerSessions.onRejoinTimeout(group, rejoin.memberId(), decisionBuilder));
+            case GroupTimer.JoinPhase join ->
+                groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinTimeout(group, decisionBuilder));
+            case GroupTimer.SyncPhase sync ->
+                groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncTimeout(group, decisionBuilder));
+            case GroupTimer.OffsetExpiry _ -> expiry.run(decisionBuilder);
+            case GroupTimer.DeletedTopics _ -> deletedPartitions.run(decisionBuilder);
         }
     }
 

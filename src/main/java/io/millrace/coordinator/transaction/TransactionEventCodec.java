@@ -38,9 +38,10 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
         ByteBuffer key = new RecordWriter(KIND, false)
                 .writeString(event.transactionalId())
                 .finish();
-        return event instanceof TransactionEvent.Stored stored
-                ? new EncodedEvent(key, value(stored.transaction()))
-                : new EncodedEvent(key, null);
+        return switch (event) {
+            case TransactionEvent.Stored stored -> new EncodedEvent(key, value(stored.transaction()));
+            case TransactionEvent.Forgotten _ -> new EncodedEvent(key, null);
+        };
     }
 
     private static ByteBuffer value(Transaction transaction) {

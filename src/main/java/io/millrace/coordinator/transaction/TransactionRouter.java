@@ -40,7 +40,7 @@ final class TransactionRouter implements TransactionCommandHandler {
             case TransactionTimer.DeferTimeout patience ->
                 deferredCommands.onTimeout(patience.transactionalId(), decisionBuilder);
             case TransactionTimer.SpillRetry _ -> memory.retry();
-            default -> expiry.run(decisionBuilder);
+            case TransactionTimer.Expiry _ -> expiry.run(decisionBuilder);
         }
         deferredCommands.dispatchReleased(this, decisionBuilder);
     }

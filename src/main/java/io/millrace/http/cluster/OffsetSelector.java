@@ -54,15 +54,15 @@ public sealed interface OffsetSelector {
     /** Returns the first offset at or after this position, or the end offset if there is none. */
     default Future<Outcome<Long>> resolve(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
         OffsetQuery latest = new OffsetQuery.Latest(isolation);
-        if (this instanceof AtOffset at) {
-            return Future.succeededFuture(Outcome.done(at.offset()));
-        }
-        if (this instanceof AtTime at) {
-            return offsets.find(partition, new OffsetQuery.AtTimestamp(at.timestampMs(), isolation))
-                    .compose(found -> found instanceof Outcome.Done<Long> done && done.value() < 0
-                            ? offsets.find(partition, latest)
-                            : Future.succeededFuture(found));
-        }
-        return offsets.find(partition, this instanceof Earliest ? new OffsetQuery.Earliest() : latest);
+        return switch (this) {
+            case AtOffset at -> Future.succeededFuture(Outcome.done(at.offset()));
+            case AtTime at ->
+                offsets.find(partition, new OffsetQuery.AtTimestamp(at.timestampMs(), isolation))
+                        .compose(found -> found instanceof Outcome.Done<Long> done && done.value() < 0
+                                ? offsets.find(partition, latest)
+                                : Future.succeededFuture(found));
+            case Earliest _ -> offsets.find(partition, new OffsetQuery.Earliest());
+            case Latest _ -> offsets.find(partition, latest);
+        };
     }
 }

@@ -18,10 +18,9 @@ public record PayloadSchema(SchemaTag tag, Optional<String> type, Optional<Strin
     /** Returns the fields to report, by name. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        if (tag instanceof SchemaTag.Id named) {
-            fields.put("id", named.id());
-        } else if (tag instanceof SchemaTag.Guid named) {
-            fields.put("guid", named.guid().toString());
+        switch (tag) {
+            case SchemaTag.Id named -> fields.put("id", named.id());
+            case SchemaTag.Guid named -> fields.put("guid", named.guid().toString());
         }
         type.ifPresent(known -> fields.put("type", known));
         name.ifPresent(known -> fields.put("name", known));

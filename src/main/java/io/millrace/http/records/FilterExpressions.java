@@ -12,13 +12,13 @@ public final class FilterExpressions {
 
     /** Returns the filter, or rejects the request. It is too slow for an event loop. */
     public static RecordFilter compile(String expression) {
-        FilterCompilation compilation = CelFilters.compile(expression);
-        if (compilation instanceof FilterCompilation.Invalid invalid) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_FILTER,
-                    "Invalid filter at line " + invalid.line() + ", column " + invalid.column() + ": "
-                            + invalid.message());
-        }
-        return ((FilterCompilation.Compiled) compilation).filter();
+        return switch (CelFilters.compile(expression)) {
+            case FilterCompilation.Invalid invalid ->
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_FILTER,
+                        "Invalid filter at line " + invalid.line() + ", column " + invalid.column() + ": "
+                                + invalid.message());
+            case FilterCompilation.Compiled compiled -> compiled.filter();
+        };
     }
 }

@@ -101,11 +101,13 @@ final class SignInRoutes {
     }
 
     private void completeLogin(HttpServerRequest request, String to, TokenValidationResult verdict) {
-        if (verdict instanceof TokenValidationResult.Rejected refused) {
-            audit.recordAuthentication(request, refused.user(), HOW, refused.reason());
-            fail(request, to, "refused", "the token was rejected: " + refused.reason());
-        } else if (verdict instanceof TokenValidationResult.Accepted accepted) {
-            startSession(request, to, accepted.owner());
+        switch (verdict) {
+            case TokenValidationResult.Rejected refused -> {
+                audit.recordAuthentication(request, refused.user(), HOW, refused.reason());
+                fail(request, to, "refused", "the token was rejected: " + refused.reason());
+            }
+            case TokenValidationResult.Accepted accepted -> startSession(request, to, accepted.owner());
+            case TokenValidationResult.UnknownKey unknown -> completeLogin(request, to, unknown.fallback());
         }
     }
 

@@ -136,15 +136,17 @@ public final class WalRecovery {
         Map<PartitionId, DetachedEntries> detached = new HashMap<>();
         try (WalReplay replay = new WalReplay(directory, directories, current, openFiles)) {
             Unapplied unapplied = run(reader, replay, current, (entry, verdict) -> {
-                if (verdict instanceof WalReplay.Apply apply) {
-                    write(apply.segment(), entry, written);
-                } else if (verdict instanceof WalReplay.Detach) {
-                    PartitionId id =
-                            new PartitionId(entry.topicId(), entry.partition().partition());
-                    if (!detached.containsKey(id)) {
-                        detached.put(id, DetachedEntries.create(setAside, directory, entry));
+                switch (verdict) {
+                    case WalReplay.Apply apply -> write(apply.segment(), entry, written);
+                    case WalReplay.Detach _ -> {
+                        PartitionId id = new PartitionId(
+                                entry.topicId(), entry.partition().partition());
+                        if (!detached.containsKey(id)) {
+                            detached.put(id, DetachedEntries.create(setAside, directory, entry));
+                        }
+                        Objects.requireNonNull(detached.get(id)).add(entry);
                     }
-                    Objects.requireNonNull(detached.get(id)).add(entry);
+                    case WalReplay.Superseded _ -> {}
                 }
             });
             ParallelFsync.forEach(detached.values(), DetachedEntries::fsync);

@@ -53,16 +53,12 @@ final class ConfigDecisions {
     }
 
     Outcome<MetadataChange> alter(ClusterImage image, AlterConfig command) {
-        if (command.target() instanceof TopicTarget target) {
-            return alterTopic(image, target.topic(), command);
-        }
-        if (command.target() instanceof GroupTarget target) {
-            return alterGroup(image, target.groupId(), command);
-        }
-        if (command.target() instanceof ClientMetricsTarget target) {
-            return alterClientMetrics(image, target.subscription(), command);
-        }
-        return alterBroker(image, ((BrokerTarget) command.target()).nodeId(), command);
+        return switch (command.target()) {
+            case TopicTarget target -> alterTopic(image, target.topic(), command);
+            case GroupTarget target -> alterGroup(image, target.groupId(), command);
+            case ClientMetricsTarget target -> alterClientMetrics(image, target.subscription(), command);
+            case BrokerTarget target -> alterBroker(image, target.nodeId(), command);
+        };
     }
 
     private Outcome<MetadataChange> alterClientMetrics(ClusterImage image, String name, AlterConfig command) {

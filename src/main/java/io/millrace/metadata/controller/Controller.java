@@ -254,12 +254,12 @@ public final class Controller {
     }
 
     private static Outcome<TopicRegistration> unknownTopic(TopicSelector selector) {
-        if (selector instanceof TopicSelector.ById byId) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + byId.id() + " does not exist.");
-        }
-        return Outcome.refused(
-                Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                "Topic '" + ((TopicSelector.ByName) selector).name() + "' does not exist.");
+        return switch (selector) {
+            case TopicSelector.ById byId ->
+                Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + byId.id() + " does not exist.");
+            case TopicSelector.ByName(String name) ->
+                Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist.");
+        };
     }
 
     private static long added(ClusterState state, AddPartitions command) {

@@ -91,16 +91,16 @@ public final class ResizeDecisions {
     }
 
     private Optional<OperationError> validationError() {
-        if (resize instanceof Resize.Replicate replicate) {
-            return replicate.topics().stream()
-                    .sorted()
-                    .flatMap(name -> topicError(name).stream())
-                    .findFirst()
-                    .or(() -> factorError(replicate.replicationFactor()));
-        }
-        return resize instanceof Resize.Grow grow
-                ? factorError(grow.replicationFactor())
-                : shrinkError((Resize.Shrink) resize);
+        return switch (resize) {
+            case Resize.Replicate replicate ->
+                replicate.topics().stream()
+                        .sorted()
+                        .flatMap(name -> topicError(name).stream())
+                        .findFirst()
+                        .or(() -> factorError(replicate.replicationFactor()));
+            case Resize.Grow grow -> factorError(grow.replicationFactor());
+            case Resize.Shrink shrink -> shrinkError(shrink);
+        };
     }
 
     private Optional<OperationError> topicError(String name) {

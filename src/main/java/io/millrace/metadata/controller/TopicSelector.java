@@ -15,6 +15,9 @@ public sealed interface TopicSelector {
 
     /** Looks up the topic in an image. */
     default Optional<TopicRegistration> find(ClusterImage image) {
-        return this instanceof ByName byName ? image.topic(byName.name()) : image.topic(((ById) this).id());
+        return switch (this) {
+            case ByName(String name) -> image.topic(name);
+            case ById(TopicId id) -> image.topic(id);
+        };
     }
 }

@@ -42,67 +42,79 @@ final class FeatureChangeCodec {
 
     static void write(DataOutput out, MetadataChange change) throws IOException {
         out.writeByte(change.kind().number());
-        if (change instanceof KafkaImported taken) {
-            out.writeUTF(taken.imported().source());
-            Fields.writeList(out, taken.imported().records(), Fields::writeKafkaRecord);
-        } else if (change instanceof UserChanged user) {
-            out.writeUTF(user.user());
-            Fields.writeList(out, user.credentials(), CredentialFields::write);
-        } else if (change instanceof OldPasswordKept kept) {
-            out.writeUTF(kept.user());
-            Fields.writeList(out, kept.password().credentials(), CredentialFields::write);
-            out.writeLong(kept.password().untilMs());
-        } else if (change instanceof SharedSecretSet shared) {
-            out.writeUTF(shared.secret().reveal());
-        } else if (change instanceof AclsChanged ruled) {
-            AclFields.write(out, ruled);
-        } else if (change instanceof QuotaChanged quota) {
-            QuotaFields.write(out, quota);
-        } else if (change instanceof ClientMetricsChanged metrics) {
-            out.writeUTF(metrics.subscription());
-            Fields.writeConfigs(out, metrics.overrides());
-        } else if (change instanceof RoleChanged role) {
-            out.writeUTF(role.role());
-            Fields.writeList(out, role.members().stream().sorted().toList(), DataOutput::writeUTF);
-        } else if (change instanceof ApiTokenChanged token) {
-            ApiTokenFields.write(out, token);
-        } else if (change instanceof TokenChanged token) {
-            TokenFields.write(out, token);
-        } else if (change instanceof FeatureLevelRaised raised) {
-            out.writeInt(raised.level());
-        } else if (change instanceof MirrorLinked linked) {
-            MirrorFields.write(out, linked.link());
-        } else if (change instanceof MirrorUnlinked unlinked) {
-            out.writeUTF(unlinked.name());
-        } else if (change instanceof MirrorTopicChanged mirror) {
-            Fields.writeTopicId(out, mirror.topicId());
-            MirrorFields.write(out, mirror.mirror());
-        } else if (change instanceof TierChanged tier) {
-            TierFields.write(out, tier);
-        } else if (change instanceof TopicSoftDeleted shelved) {
-            TierFields.write(out, shelved);
-        } else if (change instanceof TopicPurged purged) {
-            Fields.writeTopicId(out, purged.topicId());
-            out.writeLong(purged.version());
-            out.writeBoolean(purged.requested());
-            if (purged.name().isPresent()) {
-                out.writeUTF(purged.name().get());
+        switch (change) {
+            case KafkaImported taken -> {
+                out.writeUTF(taken.imported().source());
+                Fields.writeList(out, taken.imported().records(), Fields::writeKafkaRecord);
             }
-        } else if (change instanceof MetadataChange.RestoreStateChanged restore) {
-            RestoreFields.write(out, restore);
-        } else if (change instanceof MarkersSkipped skipped) {
-            Fields.writeTopicId(out, skipped.topicId());
-            Fields.writeList(out, skipped.markers(), FeatureChangeCodec::writeMarker);
-        } else if (change instanceof SchemaIdsAssigned assigned) {
-            out.writeUTF(assigned.context());
-            out.writeInt(assigned.highestId());
-        } else if (change instanceof MoveChanged changed) {
-            MoveFields.write(out, changed.move());
-        } else if (change instanceof ViewChanged changed) {
-            ViewFields.write(out, changed);
-        } else if (!(change instanceof QuorumElectionsEnabled)) { // This one has no fields.
-            throw new IllegalArgumentException(
-                    "no encoding for " + change.getClass().getSimpleName());
+            case UserChanged user -> {
+                out.writeUTF(user.user());
+                Fields.writeList(out, user.credentials(), CredentialFields::write);
+            }
+            case OldPasswordKept kept -> {
+                out.writeUTF(kept.user());
+                Fields.writeList(out, kept.password().credentials(), CredentialFields::write);
+                out.writeLong(kept.password().untilMs());
+            }
+            case SharedSecretSet shared -> out.writeUTF(shared.secret().reveal());
+            case AclsChanged ruled -> AclFields.write(out, ruled);
+            case QuotaChanged quota -> QuotaFields.write(out, quota);
+            case ClientMetricsChanged metrics -> {
+                out.writeUTF(metrics.subscription());
+                Fields.writeConfigs(out, metrics.overrides());
+            }
+            case RoleChanged role -> {
+                out.writeUTF(role.role());
+                Fields.writeList(out, role.members().stream().sorted().toList(), DataOutput::writeUTF);
+            }
+            case ApiTokenChanged token -> ApiTokenFields.write(out, token);
+            case TokenChanged token -> TokenFields.write(out, token);
+            case FeatureLevelRaised raised -> out.writeInt(raised.level());
+            case MirrorLinked linked -> MirrorFields.write(out, linked.link());
+            case MirrorUnlinked unlinked -> out.writeUTF(unlinked.name());
+            case MirrorTopicChanged mirror -> {
+                Fields.writeTopicId(out, mirror.topicId());
+                MirrorFields.write(out, mirror.mirror());
+            }
+            case TierChanged tier -> TierFields.write(out, tier);
+            case TopicSoftDeleted shelved -> TierFields.write(out, shelved);
+            case TopicPurged purged -> {
+                Fields.writeTopicId(out, purged.topicId());
+                out.writeLong(purged.version());
+                out.writeBoolean(purged.requested());
+                if (purged.name().isPresent()) {
+                    out.writeUTF(purged.name().get());
+                }
+            }
+            case MetadataChange.RestoreStateChanged restore -> RestoreFields.write(out, restore);
+            case MarkersSkipped skipped -> {
+                Fields.writeTopicId(out, skipped.topicId());
+                Fields.writeList(out, skipped.markers(), FeatureChangeCodec::writeMarker);
+            }
+            case SchemaIdsAssigned assigned -> {
+                out.writeUTF(assigned.context());
+                out.writeInt(assigned.highestId());
+            }
+            case MoveChanged changed -> MoveFields.write(out, changed.move());
+            case ViewChanged changed -> ViewFields.write(out, changed);
+            case QuorumElectionsEnabled _ -> {} // This one has no fields.
+            case MetadataChange.ClusterIdSet _,
+                    MetadataChange.TopicCreated _,
+                    MetadataChange.PartitionsAdded _,
+                    MetadataChange.PartitionChanged _,
+                    MetadataChange.TopicDeleted _,
+                    MetadataChange.DeletedTopicCleared _,
+                    MetadataChange.DeletedTopicForgotten _,
+                    MetadataChange.TopicConfigChanged _,
+                    MetadataChange.BrokerConfigChanged _,
+                    MetadataChange.SessionsRevoked _,
+                    MetadataChange.GroupConfigChanged _,
+                    MetadataChange.BrokerRegistered _,
+                    MetadataChange.BrokerUnregistered _,
+                    MetadataChange.ControllerElected _,
+                    MetadataChange.ProducerIdsAllocated _ ->
+                throw new IllegalArgumentException(
+                        change.getClass().getSimpleName() + " is encoded by MetadataChangeCodec");
         }
     }
 

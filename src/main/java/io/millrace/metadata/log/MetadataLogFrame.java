@@ -67,25 +67,31 @@ sealed interface MetadataLogFrame {
     }
 
     private void writeTo(DataOutputStream out) throws IOException {
-        if (this instanceof Snapshot part) {
-            out.writeByte(1);
-            out.writeLong(part.version());
-            EntryFields.writeChanges(out, part.changes());
-        } else if (this instanceof Commit commit) {
-            out.writeByte(2);
-            out.writeLong(commit.version());
-            EntryFields.writeChanges(out, commit.changes());
-        } else if (this instanceof Replicated replicated) {
-            out.writeByte(3);
-            EntryFields.writeEntry(out, replicated.entry());
-        } else if (this instanceof Vote vote) {
-            out.writeByte(4);
-            out.writeLong(vote.term());
-        } else if (this instanceof Summary summary) {
-            out.writeByte(5);
-            EntryFields.writeEntryId(out, summary.last());
-            EntryFields.writeVoters(out, summary.voters());
-            out.writeLong(summary.votedTerm());
+        switch (this) {
+            case Snapshot part -> {
+                out.writeByte(1);
+                out.writeLong(part.version());
+                EntryFields.writeChanges(out, part.changes());
+            }
+            case Commit commit -> {
+                out.writeByte(2);
+                out.writeLong(commit.version());
+                EntryFields.writeChanges(out, commit.changes());
+            }
+            case Replicated replicated -> {
+                out.writeByte(3);
+                EntryFields.writeEntry(out, replicated.entry());
+            }
+            case Vote vote -> {
+                out.writeByte(4);
+                out.writeLong(vote.term());
+            }
+            case Summary summary -> {
+                out.writeByte(5);
+                EntryFields.writeEntryId(out, summary.last());
+                EntryFields.writeVoters(out, summary.voters());
+                out.writeLong(summary.votedTerm());
+            }
         }
     }
 

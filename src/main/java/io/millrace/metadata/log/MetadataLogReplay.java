@@ -120,29 +120,33 @@ final class MetadataLogReplay {
     }
 
     private void applyFrame(MetadataLogFrame frame, int position) throws IOException {
-        if (frame instanceof MetadataLogFrame.Snapshot part) {
-            ClusterState state = tail.state().apply(part.changes()).withVersion(part.version());
-            tail = standalone(state);
-        } else if (frame instanceof MetadataLogFrame.Summary summary) {
-            tail = new MetadataLogState(
-                    summary.last(),
-                    summary.voters(),
-                    tail.state().withVersion(summary.last().version()));
-            votedTerm = summary.votedTerm();
-        } else if (frame instanceof MetadataLogFrame.Vote vote) {
-            votedTerm = vote.term();
-        } else if (frame instanceof MetadataLogFrame.Commit commit) {
-            if (commit.version() != tail.last().version() + 1) {
-                throw unusable("has version %s out of order after entry %s at byte %s"
-                        .formatted(commit.version(), tail.last(), position));
+        switch (frame) {
+            case MetadataLogFrame.Snapshot part -> {
+                ClusterState state = tail.state().apply(part.changes()).withVersion(part.version());
+                tail = standalone(state);
             }
-            tail = withCommit(tail, commit.changes());
-        } else if (frame instanceof MetadataLogFrame.Replicated replicated) {
-            if (!replicated.entry().base().equals(tail.last())) {
-                throw unusable("has entry %s out of order after entry %s at byte %s"
-                        .formatted(replicated.entry().id(), tail.last(), position));
+            case MetadataLogFrame.Summary summary -> {
+                tail = new MetadataLogState(
+                        summary.last(),
+                        summary.voters(),
+                        tail.state().withVersion(summary.last().version()));
+                votedTerm = summary.votedTerm();
             }
-            tail = tail.with(replicated.entry());
+            case MetadataLogFrame.Vote vote -> votedTerm = vote.term();
+            case MetadataLogFrame.Commit commit -> {
+                if (commit.version() != tail.last().version() + 1) {
+                    throw unusable("has version %s out of order after entry %s at byte %s"
+                            .formatted(commit.version(), tail.last(), position));
+                }
+                tail = withCommit(tail, commit.changes());
+            }
+            case MetadataLogFrame.Replicated replicated -> {
+                if (!replicated.entry().base().equals(tail.last())) {
+                    throw unusable("has entry %s out of order after entry %s at byte %s"
+                            .formatted(replicated.entry().id(), tail.last(), position));
+                }
+                tail = tail.with(replicated.entry());
+            }
         }
     }
 

@@ -77,7 +77,37 @@ public final class QuorumCodec {
                 EntryFields.writeEntryId(out, notice.last());
                 out.writeLong(notice.term());
             }
-            default -> writeElectionMessage(out, message);
+            case Message.PreVoteRequest _ -> out.writeByte(PRE_VOTE_REQUEST);
+            case Message.PreVoteResponse response -> {
+                out.writeByte(PRE_VOTE_RESPONSE);
+                out.writeLong(response.term());
+                writeVoteResponse(out, response.logStatus());
+            }
+            case Message.Heartbeat heartbeat -> {
+                out.writeByte(HEARTBEAT);
+                out.writeLong(heartbeat.term());
+                out.writeLong(heartbeat.number());
+                EntryFields.writeEntryId(out, heartbeat.committed());
+            }
+            case Message.HeartbeatResponse response -> {
+                out.writeByte(HEARTBEAT_RESPONSE);
+                out.writeLong(response.term());
+                out.writeLong(response.number());
+                EntryFields.writeEntryId(out, response.last());
+            }
+            case Message.BootstrapRequest request -> {
+                out.writeByte(BOOTSTRAP_REQUEST);
+                out.writeLong(request.nonce());
+            }
+            case Message.Propose propose -> {
+                out.writeByte(PROPOSE);
+                EntryFields.writeEntry(out, propose.entry());
+                out.writeBoolean(propose.forwarded());
+            }
+            case Message.Resigned resigned -> {
+                out.writeByte(RESIGNED);
+                out.writeLong(resigned.term());
+            }
         }
     }
 
@@ -110,48 +140,6 @@ public final class QuorumCodec {
                 out.writeLong(response.nonce());
                 writeSnapshot(out, response.snapshot());
             }
-            default ->
-                throw new IllegalArgumentException(
-                        "no encoding for " + message.getClass().getSimpleName());
-        }
-    }
-
-    private static void writeElectionMessage(DataOutput out, Message message) throws IOException {
-        switch (message) {
-            case Message.PreVoteRequest _ -> out.writeByte(PRE_VOTE_REQUEST);
-            case Message.PreVoteResponse response -> {
-                out.writeByte(PRE_VOTE_RESPONSE);
-                out.writeLong(response.term());
-                writeVoteResponse(out, response.logStatus());
-            }
-            case Message.Heartbeat heartbeat -> {
-                out.writeByte(HEARTBEAT);
-                out.writeLong(heartbeat.term());
-                out.writeLong(heartbeat.number());
-                EntryFields.writeEntryId(out, heartbeat.committed());
-            }
-            case Message.HeartbeatResponse response -> {
-                out.writeByte(HEARTBEAT_RESPONSE);
-                out.writeLong(response.term());
-                out.writeLong(response.number());
-                EntryFields.writeEntryId(out, response.last());
-            }
-            case Message.BootstrapRequest request -> {
-                out.writeByte(BOOTSTRAP_REQUEST);
-                out.writeLong(request.nonce());
-            }
-            case Message.Propose propose -> {
-                out.writeByte(PROPOSE);
-                EntryFields.writeEntry(out, propose.entry());
-                out.writeBoolean(propose.forwarded());
-            }
-            case Message.Resigned resigned -> {
-                out.writeByte(RESIGNED);
-                out.writeLong(resigned.term());
-            }
-            default ->
-                throw new IllegalArgumentException(
-                        "no encoding for " + message.getClass().getSimpleName());
         }
     }
 
@@ -240,17 +228,18 @@ public final class QuorumCodec {
     }
 
     private static List<String> definedBy(MetadataChange change) {
-        if (change instanceof MetadataChange.TopicCreated created) {
-            return List.of(
-                    "topic " + created.topic().name(),
-                    "topic ID " + created.topic().id());
-        }
-        if (change instanceof MetadataChange.ViewChanged changed) {
-            return changed.view()
-                    .map(view -> List.of("view " + view.name(), "view ID " + view.id()))
-                    .orElse(List.of());
-        }
-        return change instanceof MetadataChange.KafkaImported ? List.of("imported Kafka metadata") : List.of();
+        return switch (change) {
+            case MetadataChange.TopicCreated created ->
+                List.of(
+                        "topic " + created.topic().name(),
+                        "topic ID " + created.topic().id());
+            case MetadataChange.ViewChanged changed ->
+                changed.view()
+                        .map(view -> List.of("view " + view.name(), "view ID " + view.id()))
+                        .orElse(List.of());
+            case MetadataChange.KafkaImported _ -> List.of("imported Kafka metadata");
+            default -> List.of();
+        };
     }
 
     private static IOException newerVersionError(String where) {

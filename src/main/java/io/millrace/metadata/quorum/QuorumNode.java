@@ -231,32 +231,35 @@ public final class QuorumNode {
                 leaderTracker.onResigned(from, resigned.term());
                 maybeStartElection();
             }
-            default -> onResponse(from, message, receivedAtMs);
+            case AppendResponse appended -> leaderRole.onAppendResponse(from, appended, receivedAtMs);
+            case HeartbeatResponse response -> leaderRole.onHeartbeatResponse(from, response);
+            case BootstrapRequest request -> leaderRole.onBootstrapRequest(from, request);
+            case PreVoteResponse response -> candidateRole.onPreVoteResponse(from, response);
+            case VoteResponse vote -> candidateRole.onVoteResponse(from, vote);
+            case Rejected rejected -> onRejected(rejected.votedTerm());
         }
         advance();
     }
 
     /** Handles a message that brings a lagging node up to date. */
     private void onCatchUp(int from, CatchUp message) throws IOException {
-        if (message instanceof FetchEntries request) {
-            onFetchEntries(from, request.after());
-        } else if (message instanceof Entries response) {
-            if (!candidateRole.acceptEntries(response)) {
-                followerRole.onEntries(from, response);
+        switch (message) {
+            case FetchEntries request -> onFetchEntries(from, request.after());
+            case Entries response -> {
+                if (!candidateRole.acceptEntries(response)) {
+                    followerRole.onEntries(from, response);
+                }
             }
-        } else if (message instanceof FetchSnapshot) {
-            snapshotSender.send(from, OptionalLong.empty());
-        } else if (message instanceof FetchSnapshotChunk request) {
-            snapshotSender.onFetchChunk(from, request);
-        } else if (message instanceof SnapshotChunk chunk) {
-            Optional<CatchUp> assembled = snapshotReceiver.onChunk(from, chunk);
-            if (assembled.isPresent()) {
-                onCatchUp(from, assembled.get());
+            case FetchSnapshot _ -> snapshotSender.send(from, OptionalLong.empty());
+            case FetchSnapshotChunk request -> snapshotSender.onFetchChunk(from, request);
+            case SnapshotChunk chunk -> {
+                Optional<CatchUp> assembled = snapshotReceiver.onChunk(from, chunk);
+                if (assembled.isPresent()) {
+                    onCatchUp(from, assembled.get());
+                }
             }
-        } else if (message instanceof Snapshot snapshot) {
-            onSnapshot(from, snapshot);
-        } else if (message instanceof BootstrapResponse response) {
-            followerRole.onBootstrapResponse(from, response);
+            case Snapshot snapshot -> onSnapshot(from, snapshot);
+            case BootstrapResponse response -> followerRole.onBootstrapResponse(from, response);
         }
     }
 
@@ -269,23 +272,6 @@ public final class QuorumNode {
             snapshotSender.send(from, OptionalLong.empty());
         } else {
             peers.send(from, new Entries(entries, committed()));
-        }
-    }
-
-    /** Handles a message addressed to this node as leader or candidate. */
-    private void onResponse(int from, Message message, long receivedAtMs) throws IOException {
-        if (message instanceof AppendResponse appended) {
-            leaderRole.onAppendResponse(from, appended, receivedAtMs);
-        } else if (message instanceof HeartbeatResponse response) {
-            leaderRole.onHeartbeatResponse(from, response);
-        } else if (message instanceof BootstrapRequest request) {
-            leaderRole.onBootstrapRequest(from, request);
-        } else if (message instanceof PreVoteResponse response) {
-            candidateRole.onPreVoteResponse(from, response);
-        } else if (message instanceof VoteResponse vote) {
-            candidateRole.onVoteResponse(from, vote);
-        } else if (message instanceof Rejected rejected) {
-            onRejected(rejected.votedTerm());
         }
     }
 

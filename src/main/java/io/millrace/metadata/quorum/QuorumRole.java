@@ -24,20 +24,20 @@ sealed interface QuorumRole {
 
     /** Returns the entry that is being replicated to a majority. */
     default Optional<ReplicationRound> pending() {
-        if (this instanceof StartingTerm starting) {
-            return Optional.of(starting.round());
-        }
-        return this instanceof Leader leading ? leading.round() : Optional.empty();
+        return switch (this) {
+            case StartingTerm starting -> Optional.of(starting.round());
+            case Leader leading -> leading.round();
+            case Follower _, Prospective _, Candidate _, FetchingSnapshot _ -> Optional.empty();
+        };
     }
 
     /** Returns what this role is waiting for, as a sentence fragment. */
     default Optional<String> waitReason() {
-        Optional<VoteTally> tally = Optional.empty();
-        if (this instanceof Prospective prospective) {
-            tally = Optional.of(prospective.tally());
-        } else if (this instanceof Candidate candidate) {
-            tally = Optional.of(candidate.tally());
-        }
+        Optional<VoteTally> tally = switch (this) {
+            case Prospective prospective -> Optional.of(prospective.tally());
+            case Candidate candidate -> Optional.of(candidate.tally());
+            case Follower _, FetchingSnapshot _, StartingTerm _, Leader _ -> Optional.empty();
+        };
         return tally.map(VoteTally::result)
                 .filter(VoteTally.Waiting.class::isInstance)
                 .map(verdict -> ((VoteTally.Waiting) verdict).reason())

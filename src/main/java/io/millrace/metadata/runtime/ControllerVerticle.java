@@ -310,14 +310,14 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                     state = awaitQuorum(state);
                     probe = false;
                 } else if (accepted.stream().allMatch(PendingCommand::markProposed)) {
-                    CommitOutcome outcome = store.commit(changes, state.image().version());
-                    if (outcome instanceof CommitOutcome.Committed committed) {
-                        failures.onSuccess();
-                        publisher.markCommitted(cleared);
-                        publish(committed.state()).onSuccess(acted -> finish(batch));
-                        commitObserver.accept(state.image(), changes);
-                    } else {
-                        retryAfter(((CommitOutcome.Conflict) outcome).current(), commands);
+                    switch (store.commit(changes, state.image().version())) {
+                        case CommitOutcome.Committed committed -> {
+                            failures.onSuccess();
+                            publisher.markCommitted(cleared);
+                            publish(committed.state()).onSuccess(acted -> finish(batch));
+                            commitObserver.accept(state.image(), changes);
+                        }
+                        case CommitOutcome.Conflict conflict -> retryAfter(conflict.current(), commands);
                     }
                     return;
                 }
@@ -345,9 +345,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         CommitOutcome outcome = store.commit(
                 List.of(new ProducerIdsAllocated(state.nextProducerId())),
                 state.image().version());
-        return outcome instanceof CommitOutcome.Committed committed
-                ? committed.state()
-                : ((CommitOutcome.Conflict) outcome).current();
+        return switch (outcome) {
+            case CommitOutcome.Committed committed -> committed.state();
+            case CommitOutcome.Conflict conflict -> conflict.current();
+        };
     }
 
     private void reject(List<PendingCommand<?>> batch, OperationError error) {

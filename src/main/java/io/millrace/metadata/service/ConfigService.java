@@ -315,15 +315,16 @@ public final class ConfigService {
     }
 
     private Optional<TopicRegistration> definitionAfter(MetadataChange change) {
-        if (change instanceof MetadataChange.TopicConfigChanged changed) {
-            return cluster.image()
-                    .topic(changed.topicId())
-                    .map(topic ->
-                            new TopicRegistration(topic.id(), topic.name(), changed.overrides(), topic.partitions()));
-        }
-        return change instanceof MetadataChange.ViewChanged changed
-                ? changed.view().map(view -> new TopicRegistration(view.id(), view.name(), view.overrides(), List.of()))
-                : Optional.empty();
+        return switch (change) {
+            case MetadataChange.TopicConfigChanged changed ->
+                cluster.image()
+                        .topic(changed.topicId())
+                        .map(topic -> new TopicRegistration(
+                                topic.id(), topic.name(), changed.overrides(), topic.partitions()));
+            case MetadataChange.ViewChanged changed ->
+                changed.view().map(view -> new TopicRegistration(view.id(), view.name(), view.overrides(), List.of()));
+            default -> Optional.empty();
+        };
     }
 
     private Future<List<Outcome<MetadataChange>>> submit(List<AlterConfig> commands, boolean validateOnly) {

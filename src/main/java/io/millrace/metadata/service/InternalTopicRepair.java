@@ -74,10 +74,10 @@ public final class InternalTopicRepair {
     }
 
     private void onOutcome(Outcome<List<Correction>> outcome) {
-        if (outcome instanceof Outcome.Done<List<Correction>> done) {
-            done.value().forEach(this::report);
-        } else if (outcome instanceof Outcome.Refused<List<Correction>> refused) {
-            logFailure(refused.error().message());
+        switch (outcome) {
+            case Outcome.Done<List<Correction>> done -> done.value().forEach(this::report);
+            case Outcome.Refused<List<Correction>> refused ->
+                logFailure(refused.error().message());
         }
     }
 

@@ -248,13 +248,17 @@ public final class LeaderState {
             isr.onUnknown(proposal, nowMs);
             return false;
         }
-        if (outcome.get() instanceof IsrOutcome.Accepted accepted) {
-            return updateRegistration(accepted.registration(), nowMs);
+        switch (outcome.get()) {
+            case IsrOutcome.Accepted accepted -> {
+                return updateRegistration(accepted.registration(), nowMs);
+            }
+            case IsrOutcome.Stale stale -> {
+                if (!isr.updateRegistration(stale.current(), logEnd)) {
+                    isr.onRejected(proposal, nowMs);
+                }
+            }
+            case IsrOutcome.Rejected _ -> isr.onRejected(proposal, nowMs);
         }
-        if (outcome.get() instanceof IsrOutcome.Stale stale && isr.updateRegistration(stale.current(), logEnd)) {
-            return maybeAdvanceHighWatermark(nowMs);
-        }
-        isr.onRejected(proposal, nowMs);
         return maybeAdvanceHighWatermark(nowMs);
     }
 

@@ -156,15 +156,21 @@ final class ReplicaMessages {
     static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderFetchResult> readResult) {
         if (readResult.isEmpty()) {
             putEntryHeader(out, fetch, NOT_LEADER);
-        } else if (readResult.get() instanceof LeaderFetchResult.Diverging diverging) {
-            putEntryHeader(out, fetch, DIVERGING);
-            out.putInt(diverging.epoch()).putLong(diverging.endOffsetExclusive());
-        } else if (readResult.get() instanceof LeaderFetchResult.OutOfRange range) {
-            putEntryHeader(out, fetch, OUT_OF_RANGE);
-            out.putLong(range.logStartOffset()).putLong(range.logEndOffset());
-        } else if (readResult.get() instanceof LeaderFetchResult.Records records) {
-            putRecords(out, fetch, records.highWatermark(), records.logStartOffset(), records.sizeBytes());
-            out.put(records.records());
+            return;
+        }
+        switch (readResult.get()) {
+            case LeaderFetchResult.Diverging diverging -> {
+                putEntryHeader(out, fetch, DIVERGING);
+                out.putInt(diverging.epoch()).putLong(diverging.endOffsetExclusive());
+            }
+            case LeaderFetchResult.OutOfRange range -> {
+                putEntryHeader(out, fetch, OUT_OF_RANGE);
+                out.putLong(range.logStartOffset()).putLong(range.logEndOffset());
+            }
+            case LeaderFetchResult.Records records -> {
+                putRecords(out, fetch, records.highWatermark(), records.logStartOffset(), records.sizeBytes());
+                out.put(records.records());
+            }
         }
     }
 

@@ -43,13 +43,12 @@ public final class FollowerWriter {
         }
         state.onLeaderResponse();
         try {
-            if (response instanceof LeaderFetchResult.Records records) {
-                return append(state, records);
-            }
-            if (response instanceof LeaderFetchResult.Diverging diverging) {
-                truncate(state, diverging);
-            } else if (response instanceof LeaderFetchResult.OutOfRange range) {
-                restart(state, range);
+            switch (response) {
+                case LeaderFetchResult.Records records -> {
+                    return append(state, records);
+                }
+                case LeaderFetchResult.Diverging diverging -> truncate(state, diverging);
+                case LeaderFetchResult.OutOfRange range -> restart(state, range);
             }
             return Outcome.done(true);
         } catch (IOException failure) {
@@ -233,12 +232,14 @@ public final class FollowerWriter {
 
     /** Returns the offset at which a response would truncate the log; the log end offset if it would not. */
     public long retainedEnd(FollowerState state, LeaderFetchResult response) {
-        if (response instanceof LeaderFetchResult.Records || !state.acceptsResponse(response.point(), lastEpoch())) {
+        if (!state.acceptsResponse(response.point(), lastEpoch())) {
             return state.fetchOffset();
         }
-        return response instanceof LeaderFetchResult.Diverging diverging
-                ? truncationOffset(state, diverging)
-                : Math.min(state.fetchOffset(), ((LeaderFetchResult.OutOfRange) response).logEndOffset());
+        return switch (response) {
+            case LeaderFetchResult.Records _ -> state.fetchOffset();
+            case LeaderFetchResult.Diverging diverging -> truncationOffset(state, diverging);
+            case LeaderFetchResult.OutOfRange range -> Math.min(state.fetchOffset(), range.logEndOffset());
+        };
     }
 
     private void truncate(FollowerState state, LeaderFetchResult.Diverging response) throws IOException {

@@ -301,11 +301,11 @@ final class FetchPass {
                     .read(offset, maxBytes, bound(command.isolation(), snapshot), true)
                     .fold(slice -> slice, error -> RecordSlice.EMPTY);
         }
-        ReadSource.ReadResult result = readSource.get().read(hosted, range.get(), offset, maxBytes, true);
-        if (result instanceof ReadSource.Gap gap) {
-            return readAhead(hosted, snapshot, gap.endOffset(), maxBytes);
-        }
-        return result instanceof ReadSource.Records records ? records.slice() : RecordSlice.EMPTY;
+        return switch (readSource.get().read(hosted, range.get(), offset, maxBytes, true)) {
+            case ReadSource.Gap gap -> readAhead(hosted, snapshot, gap.endOffset(), maxBytes);
+            case ReadSource.Records records -> records.slice();
+            case ReadSource.Loading _, ReadSource.Unreadable _ -> RecordSlice.EMPTY;
+        };
     }
 
     /**
@@ -328,23 +328,24 @@ final class FetchPass {
                                     : "but this broker has not loaded the remote log metadata yet")));
             return DONE;
         }
-        ReadSource.ReadResult answer = readSource.get().read(hosted, range.get(), offset, maxBytes, first);
-        if (answer instanceof ReadSource.Gap gap) {
-            return gap.endOffset();
-        }
-        if (answer instanceof ReadSource.Records records) {
-            long next = skipEmptyBatches(hosted, snapshot, records.slice(), offset);
-            if (next != DONE) {
-                return next;
+        switch (readSource.get().read(hosted, range.get(), offset, maxBytes, first)) {
+            case ReadSource.Gap gap -> {
+                return gap.endOffset();
             }
-            mustRespondNow |= records.slice().sizeBytes() > 0;
-            boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
-            addResult(snapshot, records.slice(), committed ? records.aborted() : List.of());
-        } else if (answer instanceof ReadSource.Unreadable unreadable) {
-            needsErrorBackoff = true;
-            outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
-        } else {
-            addResult(snapshot, RecordSlice.EMPTY, List.of());
+            case ReadSource.Records records -> {
+                long next = skipEmptyBatches(hosted, snapshot, records.slice(), offset);
+                if (next != DONE) {
+                    return next;
+                }
+                mustRespondNow |= records.slice().sizeBytes() > 0;
+                boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
+                addResult(snapshot, records.slice(), committed ? records.aborted() : List.of());
+            }
+            case ReadSource.Unreadable unreadable -> {
+                needsErrorBackoff = true;
+                outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
+            }
+            case ReadSource.Loading _ -> addResult(snapshot, RecordSlice.EMPTY, List.of());
         }
         return DONE;
     }

@@ -144,21 +144,22 @@ public final class HostedOffsetService implements OffsetService {
     private static Optional<TimestampOffset> boundaryOffset(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
         Optional<RemoteLogRange> range = hosted.remoteRange();
-        if (query instanceof OffsetQuery.LogStart) {
-            return Optional.of(at(hosted, hosted.firstOffset()));
-        }
-        if (query instanceof OffsetQuery.EarliestLocal) {
-            return Optional.of(at(hosted, snapshot.logStartOffset()));
-        }
-        if (query instanceof OffsetQuery.LatestTiered) {
-            return Optional.of(range.map(known -> latestTiered(known, snapshot)).orElse(NONE));
-        }
-        if (query instanceof OffsetQuery.EarliestPendingUpload) {
-            boolean uploads = hosted.log().config().tier().enabled();
-            long next = Math.max(range.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
-            return Optional.of(uploads && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
-        }
-        return Optional.empty();
+        return switch (query) {
+            case OffsetQuery.LogStart _ -> Optional.of(at(hosted, hosted.firstOffset()));
+            case OffsetQuery.EarliestLocal _ -> Optional.of(at(hosted, snapshot.logStartOffset()));
+            case OffsetQuery.LatestTiered _ ->
+                Optional.of(range.map(known -> latestTiered(known, snapshot)).orElse(NONE));
+            case OffsetQuery.EarliestPendingUpload _ -> {
+                boolean uploads = hosted.log().config().tier().enabled();
+                long next = Math.max(range.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
+                yield Optional.of(uploads && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
+            }
+            case OffsetQuery.Earliest _,
+                    OffsetQuery.EarliestReadable _,
+                    OffsetQuery.Latest _,
+                    OffsetQuery.MaxTimestamp _,
+                    OffsetQuery.AtTimestamp _ -> Optional.empty();
+        };
     }
 
     /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
@@ -216,13 +217,12 @@ public final class HostedOffsetService implements OffsetService {
     }
 
     private static FetchIsolation isolationOf(OffsetQuery query) {
-        if (query instanceof OffsetQuery.Latest latest) {
-            return latest.isolation();
-        }
-        if (query instanceof OffsetQuery.MaxTimestamp max) {
-            return max.isolation();
-        }
-        return query instanceof OffsetQuery.AtTimestamp at ? at.isolation() : FetchIsolation.HIGH_WATERMARK;
+        return switch (query) {
+            case OffsetQuery.Latest latest -> latest.isolation();
+            case OffsetQuery.MaxTimestamp max -> max.isolation();
+            case OffsetQuery.AtTimestamp at -> at.isolation();
+            default -> FetchIsolation.HIGH_WATERMARK;
+        };
     }
 
     private static Outcome<TimestampOffset> search(HostedPartition hosted, OffsetQuery query, long bound) {

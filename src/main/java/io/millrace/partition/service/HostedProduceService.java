@@ -191,20 +191,19 @@ public final class HostedProduceService implements ProduceService {
     }
 
     private static Outcome<AppendReply> reply(AppendOutcome outcome) {
-        if (outcome instanceof AppendOutcome.Appended appended) {
-            return Outcome.done(
-                    new AppendReply(appended.baseOffset(), appended.logAppendTimeMs(), appended.logStartOffset()));
-        }
-        if (outcome instanceof AppendOutcome.Duplicate duplicate) {
-            return Outcome.done(
-                    new AppendReply(duplicate.baseOffset(), duplicate.logAppendTimeMs(), duplicate.logStartOffset()));
-        }
-        if (outcome instanceof AppendOutcome.OldDuplicate) {
+        return switch (outcome) {
+            case AppendOutcome.Appended appended ->
+                Outcome.done(
+                        new AppendReply(appended.baseOffset(), appended.logAppendTimeMs(), appended.logStartOffset()));
+            case AppendOutcome.Duplicate duplicate ->
+                Outcome.done(new AppendReply(
+                        duplicate.baseOffset(), duplicate.logAppendTimeMs(), duplicate.logStartOffset()));
             // Producers treat this as a success without an offset.
-            return Outcome.refused(
-                    OperationError.Reason.DUPLICATE_SEQUENCE,
-                    "the batch is a duplicate, and its original offset is no longer known");
-        }
-        return new Outcome.Refused<>(((AppendOutcome.Rejected) outcome).error());
+            case AppendOutcome.OldDuplicate _ ->
+                Outcome.refused(
+                        OperationError.Reason.DUPLICATE_SEQUENCE,
+                        "the batch is a duplicate, and its original offset is no longer known");
+            case AppendOutcome.Rejected rejected -> new Outcome.Refused<>(rejected.error());
+        };
     }
 }

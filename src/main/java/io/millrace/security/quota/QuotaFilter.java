@@ -35,9 +35,10 @@ public record QuotaFilter(Map<QuotaEntityType, Match> components, boolean strict
     }
 
     private static boolean matches(Match wanted, Optional<String> name) {
-        if (wanted instanceof Match.Named named) {
-            return name.equals(Optional.of(named.name()));
-        }
-        return wanted instanceof Match.Any || name.isEmpty();
+        return switch (wanted) {
+            case Match.Named named -> name.equals(Optional.of(named.name()));
+            case Match.Default _ -> name.isEmpty();
+            case Match.Any _ -> true;
+        };
     }
 }

@@ -59,14 +59,14 @@ public final class BearerExchange implements LoginExchange {
                 || !message.endsWith(SEPARATOR + SEPARATOR)) {
             return new Failure("", "invalid SASL/OAUTHBEARER message");
         }
-        TokenValidationResult verdict = validator.validate(token.get(), keys.get());
-        if (verdict instanceof TokenValidationResult.UnknownKey unknown) {
-            return new Deferred(errorChallenge(unknown.fallback()));
-        }
-        if (verdict instanceof TokenValidationResult.Rejected refused) {
-            return errorChallenge(refused);
-        }
-        TokenOwner owner = ((TokenValidationResult.Accepted) verdict).owner();
+        return switch (validator.validate(token.get(), keys.get())) {
+            case TokenValidationResult.UnknownKey unknown -> new Deferred(errorChallenge(unknown.fallback()));
+            case TokenValidationResult.Rejected refused -> errorChallenge(refused);
+            case TokenValidationResult.Accepted accepted -> admit(accepted.owner(), header);
+        };
+    }
+
+    private LoginStep admit(TokenOwner owner, String header) {
         if (!header.equals("n,,")
                 && !unescape(header.substring(4, header.length() - 1)).equals(owner.name())) {
             return new Failure(owner.name(), "the authorization ID differs from the token's principal");

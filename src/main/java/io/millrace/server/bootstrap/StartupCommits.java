@@ -39,12 +39,12 @@ final class StartupCommits {
                 return decision.reply();
             }
             try {
-                CommitOutcome outcome =
-                        store.commit(decision.changes(), state.image().version());
-                if (outcome instanceof CommitOutcome.Committed) {
-                    return decision.reply();
+                switch (store.commit(decision.changes(), state.image().version())) {
+                    case CommitOutcome.Committed _ -> {
+                        return decision.reply();
+                    }
+                    case CommitOutcome.Conflict conflict -> state = conflict.current();
                 }
-                state = ((CommitOutcome.Conflict) outcome).current();
             } catch (CommitUnknownException nobodyKnows) {
                 // Keep retrying for a long time: a broker that gives up is missing from the majority that the others
                 // are waiting for.

@@ -78,21 +78,18 @@ public record ResetPlan(List<Change> changes, List<Move> moves) {
     }
 
     private static long requested(ResetTarget target, Bounds bounds) {
-        if (target instanceof ResetTarget.Offset at) {
-            return at.offset();
-        }
-        if (target instanceof ResetTarget.Planned planned) {
-            return Objects.requireNonNull(
-                    planned.offsets().get(bounds.partition().partition()));
-        }
-        if (target instanceof ResetTarget.Timestamp) {
-            return bounds.atTimestamp() < 0 ? bounds.endExclusive() : bounds.atTimestamp();
-        }
-        if (target instanceof ResetTarget.Shift shift) {
-            long from = bounds.committed() < 0 ? bounds.start() : bounds.committed();
-            return from + Math.min(shift.records(), Long.MAX_VALUE - from);
-        }
-        return target instanceof ResetTarget.Latest ? bounds.endExclusive() : bounds.start();
+        return switch (target) {
+            case ResetTarget.Offset at -> at.offset();
+            case ResetTarget.Planned planned ->
+                Objects.requireNonNull(planned.offsets().get(bounds.partition().partition()));
+            case ResetTarget.Timestamp _ -> bounds.atTimestamp() < 0 ? bounds.endExclusive() : bounds.atTimestamp();
+            case ResetTarget.Shift shift -> {
+                long from = bounds.committed() < 0 ? bounds.start() : bounds.committed();
+                yield from + Math.min(shift.records(), Long.MAX_VALUE - from);
+            }
+            case ResetTarget.Latest _ -> bounds.endExclusive();
+            case ResetTarget.Earliest _ -> bounds.start();
+        };
     }
 
     /** Such an offset would be clamped to the end, so that the group skips all records. */

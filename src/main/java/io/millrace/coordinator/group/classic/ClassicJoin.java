@@ -127,10 +127,9 @@ public final class ClassicJoin {
         }
         Outcome<ClassicMember> admission =
                 ClassicMemberValidator.validateMember(group, join.memberId(), join.groupInstanceId());
-        if (admission instanceof Outcome.Done<ClassicMember> known) {
-            rejoin(group, known.value(), join, replyTo, decisionBuilder);
-        } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            decisionBuilder.reject(replyTo, refused.error());
+        switch (admission) {
+            case Outcome.Done<ClassicMember> known -> rejoin(group, known.value(), join, replyTo, decisionBuilder);
+            case Outcome.Refused<ClassicMember> refused -> decisionBuilder.reject(replyTo, refused.error());
         }
     }
 

@@ -34,18 +34,19 @@ public final class ClassicSync {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ClassicMember> admission = ClassicMemberValidator.validateMember(
                 group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
-        if (admission instanceof Outcome.Done<ClassicMember> known) {
-            if (!matchesProtocol(group, sync)) {
-                decisionBuilder.reject(
-                        replyTo,
-                        Reason.INCONSISTENT_GROUP_PROTOCOL,
-                        "Group " + group.groupId() + " uses protocol " + group.protocolType() + "/"
-                                + group.protocolName() + ", which does not match the SyncGroup request.");
-            } else {
-                syncMember(group, known.value(), sync, replyTo, decisionBuilder);
+        switch (admission) {
+            case Outcome.Done<ClassicMember> known -> {
+                if (!matchesProtocol(group, sync)) {
+                    decisionBuilder.reject(
+                            replyTo,
+                            Reason.INCONSISTENT_GROUP_PROTOCOL,
+                            "Group " + group.groupId() + " uses protocol " + group.protocolType() + "/"
+                                    + group.protocolName() + ", which does not match the SyncGroup request.");
+                } else {
+                    syncMember(group, known.value(), sync, replyTo, decisionBuilder);
+                }
             }
-        } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            decisionBuilder.reject(replyTo, refused.error());
+            case Outcome.Refused<ClassicMember> refused -> decisionBuilder.reject(replyTo, refused.error());
         }
     }
 

@@ -87,22 +87,19 @@ public final class ConsumerGroup implements Group {
             case ConsumerGroupEvent.TargetAssigned target ->
                 upsertMember(target.memberId(), member -> member.with(target.target()));
             case ConsumerGroupEvent.MemberProgressed progressed -> applyCurrentAssignment(progressed);
-            default -> applyTombstone(event);
-        }
-    }
-
-    /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void applyTombstone(ConsumerGroupEvent event) {
-        if (event instanceof ConsumerGroupEvent.TargetForgotten) {
-            targetEpoch = 0;
-            targetComputedMs = 0;
-        } else if (event instanceof ConsumerGroupEvent.MemberForgotten member) {
-            remove(member.memberId());
-        } else if (event instanceof ConsumerGroupEvent.MemberTargetForgotten target) {
-            members.update(target.memberId(), member -> member.with(PartitionSet.EMPTY));
-        } else if (event instanceof ConsumerGroupEvent.MemberProgressForgotten progress) {
-            release(progress.memberId());
-            members.update(progress.memberId(), member -> member.with(CurrentAssignment.NEW));
+            // Compaction may have left only a tombstone, so it must not create a member.
+            case ConsumerGroupEvent.TargetForgotten _ -> {
+                targetEpoch = 0;
+                targetComputedMs = 0;
+            }
+            case ConsumerGroupEvent.MemberForgotten member -> remove(member.memberId());
+            case ConsumerGroupEvent.MemberTargetForgotten target ->
+                members.update(target.memberId(), member -> member.with(PartitionSet.EMPTY));
+            case ConsumerGroupEvent.MemberProgressForgotten progress -> {
+                release(progress.memberId());
+                members.update(progress.memberId(), member -> member.with(CurrentAssignment.NEW));
+            }
+            case ConsumerGroupEvent.GroupForgotten _ -> {} // The caller removes the group.
         }
     }
 

@@ -40,21 +40,24 @@ public final class ConsumerLeave {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission =
                 ConsumerMemberValidator.requireMember(group, heartbeat.memberId(), heartbeat.groupInstanceId());
-        if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.reject(replyTo, refused.error());
-        } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
-            if (heartbeat.memberEpoch() == CurrentAssignment.AWAY) {
-                leaveTemporarily(group, member.value(), decisionBuilder);
-            } else {
-                String memberId = heartbeat.memberId();
-                RebalanceCause cause = group.departures()
-                        .onLeave(memberId, mayHaveTimedOut(group, member.value(), heartbeat, decisionBuilder.nowMs()));
-                membership.remove(group, Map.of(memberId, cause), decisionBuilder);
+        switch (admission) {
+            case Outcome.Refused<ConsumerMember> refused -> decisionBuilder.reject(replyTo, refused.error());
+            case Outcome.Done<ConsumerMember> member -> {
+                if (heartbeat.memberEpoch() == CurrentAssignment.AWAY) {
+                    leaveTemporarily(group, member.value(), decisionBuilder);
+                } else {
+                    String memberId = heartbeat.memberId();
+                    RebalanceCause cause = group.departures()
+                            .onLeave(
+                                    memberId,
+                                    mayHaveTimedOut(group, member.value(), heartbeat, decisionBuilder.nowMs()));
+                    membership.remove(group, Map.of(memberId, cause), decisionBuilder);
+                }
+                decisionBuilder.respond(
+                        replyTo,
+                        new ConsumerGroupHeartbeat.Reply(
+                                heartbeat.memberId(), heartbeat.memberEpoch(), 0, Optional.empty()));
             }
-            decisionBuilder.respond(
-                    replyTo,
-                    new ConsumerGroupHeartbeat.Reply(
-                            heartbeat.memberId(), heartbeat.memberEpoch(), 0, Optional.empty()));
         }
     }
 

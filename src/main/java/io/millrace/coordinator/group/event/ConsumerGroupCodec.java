@@ -49,22 +49,15 @@ final class ConsumerGroupCodec {
             case ConsumerGroupEvent.MemberProgressed member ->
                 new EncodedEvent(
                         key(CURRENT_ASSIGNMENT, member, member.memberId()), currentAssignmentValue(member.progress()));
-            default -> new EncodedEvent(tombstoneKey(event), null);
+            case ConsumerGroupEvent.GroupForgotten _ -> new EncodedEvent(key(GROUP, event), null);
+            case ConsumerGroupEvent.MemberForgotten member ->
+                new EncodedEvent(key(MEMBER, event, member.memberId()), null);
+            case ConsumerGroupEvent.TargetForgotten _ -> new EncodedEvent(key(TARGET_EPOCH, event), null);
+            case ConsumerGroupEvent.MemberTargetForgotten target ->
+                new EncodedEvent(key(TARGET, event, target.memberId()), null);
+            case ConsumerGroupEvent.MemberProgressForgotten progress ->
+                new EncodedEvent(key(CURRENT_ASSIGNMENT, event, progress.memberId()), null);
         };
-    }
-
-    private static ByteBuffer tombstoneKey(ConsumerGroupEvent event) {
-        if (event instanceof ConsumerGroupEvent.GroupForgotten group) {
-            return key(GROUP, group);
-        } else if (event instanceof ConsumerGroupEvent.MemberForgotten member) {
-            return key(MEMBER, member, member.memberId());
-        } else if (event instanceof ConsumerGroupEvent.TargetForgotten target) {
-            return key(TARGET_EPOCH, target);
-        } else if (event instanceof ConsumerGroupEvent.MemberTargetForgotten target) {
-            return key(TARGET, target, target.memberId());
-        }
-        ConsumerGroupEvent.MemberProgressForgotten progress = (ConsumerGroupEvent.MemberProgressForgotten) event;
-        return key(CURRENT_ASSIGNMENT, progress, progress.memberId());
     }
 
     private static ByteBuffer key(int kind, ConsumerGroupEvent event) {

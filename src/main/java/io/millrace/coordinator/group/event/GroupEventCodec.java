@@ -15,36 +15,30 @@ import org.jspecify.annotations.Nullable;
 public final class GroupEventCodec implements EventCodec<GroupEvent> {
     @Override
     public Framing framing(GroupEvent event) {
-        if (event instanceof GroupEvent.TransactionalOffsetCommitted pending) {
-            return new Framing.InTransaction(pending.producerId(), pending.producerEpoch());
-        }
-        return event instanceof GroupEvent.TransactionEnded ended
-                ? new Framing.EndOfTransaction(
-                        ended.producerId(), ended.producerEpoch(), ended.coordinatorEpoch(), ended.commit())
-                : Framing.PLAIN;
+        return switch (event) {
+            case GroupEvent.TransactionalOffsetCommitted pending ->
+                new Framing.InTransaction(pending.producerId(), pending.producerEpoch());
+            case GroupEvent.TransactionEnded ended ->
+                new Framing.EndOfTransaction(
+                        ended.producerId(), ended.producerEpoch(), ended.coordinatorEpoch(), ended.commit());
+            default -> Framing.PLAIN;
+        };
     }
 
     @Override
     public EncodedEvent encode(GroupEvent event) {
-        if (event instanceof GroupEvent.OffsetCommitted committed) {
-            return OffsetCommitCodec.encode(committed);
-        } else if (event instanceof GroupEvent.TransactionalOffsetCommitted pending) {
-            return OffsetCommitCodec.encode(pending);
-        } else if (event instanceof GroupEvent.OffsetForgotten forgotten) {
-            return OffsetCommitCodec.encode(forgotten);
-        } else if (event instanceof GroupEvent.ClassicGroupStored stored) {
-            return ClassicGroupCodec.encode(stored);
-        }
-        if (event instanceof ConsumerGroupEvent consumer) {
-            return ConsumerGroupCodec.encode(consumer);
-        }
-        if (event instanceof ShareGroupEvent share) {
-            return ShareGroupCodec.encode(share);
-        }
-        if (event instanceof StreamsGroupEvent streams) {
-            return StreamsGroupCodec.encode(streams);
-        }
-        return ClassicGroupCodec.encode((GroupEvent.ClassicGroupForgotten) event);
+        return switch (event) {
+            case GroupEvent.OffsetCommitted committed -> OffsetCommitCodec.encode(committed);
+            case GroupEvent.TransactionalOffsetCommitted pending -> OffsetCommitCodec.encode(pending);
+            case GroupEvent.OffsetForgotten forgotten -> OffsetCommitCodec.encode(forgotten);
+            case GroupEvent.ClassicGroupStored stored -> ClassicGroupCodec.encode(stored);
+            case ConsumerGroupEvent consumer -> ConsumerGroupCodec.encode(consumer);
+            case ShareGroupEvent share -> ShareGroupCodec.encode(share);
+            case StreamsGroupEvent streams -> StreamsGroupCodec.encode(streams);
+            case GroupEvent.ClassicGroupForgotten forgotten -> ClassicGroupCodec.encode(forgotten);
+            case GroupEvent.TransactionEnded _ ->
+                throw new IllegalArgumentException("the end of a transaction is a marker, not a record");
+        };
     }
 
     @Override

@@ -90,18 +90,15 @@ final class ShareGroupCodec {
                                 .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
                                 .end()
                                 .finish());
-            default -> new EncodedEvent(tombstoneKey(event), null);
-        };
-    }
-
-    private static ByteBuffer tombstoneKey(ShareGroupEvent event) {
-        return switch (event) {
-            case ShareGroupEvent.MemberForgotten member -> key(MEMBER, event, member.memberId());
-            case ShareGroupEvent.MemberTargetForgotten target -> key(TARGET, event, target.memberId());
-            case ShareGroupEvent.MemberToldForgotten told -> key(CURRENT_ASSIGNMENT, event, told.memberId());
-            case ShareGroupEvent.GroupForgotten _ -> key(GROUP, event);
-            default ->
-                key(event instanceof ShareGroupEvent.TargetForgotten ? TARGET_EPOCH : STATE_PARTITION_METADATA, event);
+            case ShareGroupEvent.GroupForgotten _ -> new EncodedEvent(key(GROUP, event), null);
+            case ShareGroupEvent.MemberForgotten member ->
+                new EncodedEvent(key(MEMBER, event, member.memberId()), null);
+            case ShareGroupEvent.TargetForgotten _ -> new EncodedEvent(key(TARGET_EPOCH, event), null);
+            case ShareGroupEvent.MemberTargetForgotten target ->
+                new EncodedEvent(key(TARGET, event, target.memberId()), null);
+            case ShareGroupEvent.MemberToldForgotten told ->
+                new EncodedEvent(key(CURRENT_ASSIGNMENT, event, told.memberId()), null);
+            case ShareGroupEvent.StatesForgotten _ -> new EncodedEvent(key(STATE_PARTITION_METADATA, event), null);
         };
     }
 

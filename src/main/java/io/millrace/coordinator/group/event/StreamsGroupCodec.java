@@ -65,18 +65,15 @@ final class StreamsGroupCodec {
                                 .finish());
             case StreamsGroupEvent.MemberProgressed member ->
                 new EncodedEvent(key(CURRENT_ASSIGNMENT, event, member.memberId()), value(member.progress()));
-            default -> new EncodedEvent(tombstoneKey(event), null);
-        };
-    }
-
-    private static ByteBuffer tombstoneKey(StreamsGroupEvent event) {
-        return switch (event) {
-            case StreamsGroupEvent.MemberForgotten member -> key(MEMBER, event, member.memberId());
-            case StreamsGroupEvent.MemberTargetForgotten target -> key(TARGET, event, target.memberId());
+            case StreamsGroupEvent.GroupForgotten _ -> new EncodedEvent(key(GROUP, event), null);
+            case StreamsGroupEvent.MemberForgotten member ->
+                new EncodedEvent(key(MEMBER, event, member.memberId()), null);
+            case StreamsGroupEvent.TargetForgotten _ -> new EncodedEvent(key(TARGET_EPOCH, event), null);
+            case StreamsGroupEvent.MemberTargetForgotten target ->
+                new EncodedEvent(key(TARGET, event, target.memberId()), null);
             case StreamsGroupEvent.MemberProgressForgotten progress ->
-                key(CURRENT_ASSIGNMENT, event, progress.memberId());
-            case StreamsGroupEvent.TargetForgotten _ -> key(TARGET_EPOCH, event);
-            default -> key(event instanceof StreamsGroupEvent.TopologyForgotten ? TOPOLOGY : GROUP, event);
+                new EncodedEvent(key(CURRENT_ASSIGNMENT, event, progress.memberId()), null);
+            case StreamsGroupEvent.TopologyForgotten _ -> new EncodedEvent(key(TOPOLOGY, event), null);
         };
     }
 

@@ -124,14 +124,15 @@ public final class ClassicInConsumerGroup {
                 join.memberId().isEmpty(),
                 spec(join, subscription),
                 decisionBuilder);
-        if (enrolled instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.reject(replyTo, refused.error());
-        } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
-            PartitionSet owned = names.byId(subscription.owned());
-            ConsumerMember after = consumers.reconcile(group, member.value(), Optional.of(owned), decisionBuilder);
-            ConsumerSessions.scheduleSyncTimeout(group, after, decisionBuilder);
-            decisionBuilder.respond(replyTo, joinResponse(after));
-            membership.downgradeIfDue(group, decisionBuilder);
+        switch (enrolled) {
+            case Outcome.Refused<ConsumerMember> refused -> decisionBuilder.reject(replyTo, refused.error());
+            case Outcome.Done<ConsumerMember> member -> {
+                PartitionSet owned = names.byId(subscription.owned());
+                ConsumerMember after = consumers.reconcile(group, member.value(), Optional.of(owned), decisionBuilder);
+                ConsumerSessions.scheduleSyncTimeout(group, after, decisionBuilder);
+                decisionBuilder.respond(replyTo, joinResponse(after));
+                membership.downgradeIfDue(group, decisionBuilder);
+            }
         }
     }
 
@@ -157,10 +158,9 @@ public final class ClassicInConsumerGroup {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission =
                 validateMember(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
-        if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.reject(replyTo, refused.error());
-        } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
-            sync(group, member.value(), sync, replyTo, decisionBuilder);
+        switch (admission) {
+            case Outcome.Refused<ConsumerMember> refused -> decisionBuilder.reject(replyTo, refused.error());
+            case Outcome.Done<ConsumerMember> member -> sync(group, member.value(), sync, replyTo, decisionBuilder);
         }
     }
 

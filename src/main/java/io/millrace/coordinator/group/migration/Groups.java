@@ -34,37 +34,33 @@ public final class Groups implements GroupLookup {
     private final Set<String> changed = new LinkedHashSet<>();
 
     public void apply(GroupEvent event) {
-        if (event instanceof GroupEvent.OffsetCommitted committed) {
-            offsets.put(ensureGroupForOffsets(committed.groupId()), committed.partition(), committed.committed());
-        } else if (event instanceof GroupEvent.TransactionalOffsetCommitted pending) {
-            offsets.putPending(
-                    pending.producerId(),
-                    pending.producerEpoch(),
-                    ensureGroupForOffsets(pending.groupId()),
-                    pending.partition(),
-                    pending.committed());
-        } else if (event instanceof GroupEvent.TransactionEnded ended) {
-            offsets.endTransaction(ended.producerId(), ended.coordinatorEpoch(), ended.commit())
-                    .forEach(ended.commit() ? this::ensureGroupForOffsets : this::touch);
-        } else if (event instanceof GroupEvent.OffsetForgotten forgotten) {
-            touch(forgotten.groupId());
-            offsets.remove(forgotten.groupId(), forgotten.partition());
-        } else if (event instanceof GroupEvent.ClassicGroupStored stored) {
-            getOrCreateClassic(stored.groupId()).restore(stored.snapshot());
-        } else if (event instanceof GroupEvent.ClassicGroupForgotten forgotten) {
-            remove(forgotten.groupId());
-        } else if (event instanceof ConsumerGroupEvent.GroupForgotten forgotten) {
-            remove(forgotten.groupId());
-        } else if (event instanceof ConsumerGroupEvent consumer) {
-            getOrCreateConsumer(consumer.groupId()).apply(consumer);
-        } else if (event instanceof ShareGroupEvent.GroupForgotten forgotten) {
-            remove(forgotten.groupId());
-        } else if (event instanceof ShareGroupEvent share) {
-            shareToJoin(share.groupId()).apply(share);
-        } else if (event instanceof StreamsGroupEvent.GroupForgotten forgotten) {
-            remove(forgotten.groupId());
-        } else if (event instanceof StreamsGroupEvent streams) {
-            streamsToJoin(streams.groupId()).apply(streams);
+        switch (event) {
+            case GroupEvent.OffsetCommitted committed ->
+                offsets.put(ensureGroupForOffsets(committed.groupId()), committed.partition(), committed.committed());
+            case GroupEvent.TransactionalOffsetCommitted pending ->
+                offsets.putPending(
+                        pending.producerId(),
+                        pending.producerEpoch(),
+                        ensureGroupForOffsets(pending.groupId()),
+                        pending.partition(),
+                        pending.committed());
+            case GroupEvent.TransactionEnded ended ->
+                offsets.endTransaction(ended.producerId(), ended.coordinatorEpoch(), ended.commit())
+                        .forEach(ended.commit() ? this::ensureGroupForOffsets : this::touch);
+            case GroupEvent.OffsetForgotten forgotten -> {
+                touch(forgotten.groupId());
+                offsets.remove(forgotten.groupId(), forgotten.partition());
+            }
+            case GroupEvent.ClassicGroupStored stored ->
+                getOrCreateClassic(stored.groupId()).restore(stored.snapshot());
+            case GroupEvent.ClassicGroupForgotten forgotten -> remove(forgotten.groupId());
+            case ConsumerGroupEvent.GroupForgotten forgotten -> remove(forgotten.groupId());
+            case ConsumerGroupEvent consumer ->
+                getOrCreateConsumer(consumer.groupId()).apply(consumer);
+            case ShareGroupEvent.GroupForgotten forgotten -> remove(forgotten.groupId());
+            case ShareGroupEvent share -> shareToJoin(share.groupId()).apply(share);
+            case StreamsGroupEvent.GroupForgotten forgotten -> remove(forgotten.groupId());
+            case StreamsGroupEvent streams -> streamsToJoin(streams.groupId()).apply(streams);
         }
     }
 

@@ -47,11 +47,14 @@ public final class OnlineUpgrade {
         for (ClassicMember member : group.members().all()) {
             Outcome<ConsumerMember> converted =
                     refusal.<Outcome<ConsumerMember>>map(Outcome.Refused::new).orElse(convert(group, member, taken));
-            if (converted instanceof Outcome.Refused<ConsumerMember> refused) {
-                return Optional.of(refused.error());
-            } else if (converted instanceof Outcome.Done<ConsumerMember> done) {
-                members.add(done.value());
-                taken = taken.plus(done.value().target());
+            switch (converted) {
+                case Outcome.Refused<ConsumerMember> refused -> {
+                    return Optional.of(refused.error());
+                }
+                case Outcome.Done<ConsumerMember> done -> {
+                    members.add(done.value());
+                    taken = taken.plus(done.value().target());
+                }
             }
         }
         stopClassic(group, decisionBuilder);

@@ -49,12 +49,13 @@ public sealed interface StartOffset {
 
     /** Returns the offset from which the log is unconsumed, which may be below the log start offset. */
     default Optional<Long> from() {
-        if (this instanceof Shared shared) {
-            return Optional.of(shared.offset());
-        }
-        if (this instanceof Reset reset) {
-            return Optional.of(reset.offset());
-        }
-        return this == Missing.NOT_OBSERVED || this == Missing.STARTS_AT_EARLIEST ? Optional.of(0L) : Optional.empty();
+        return switch (this) {
+            case Shared shared -> Optional.of(shared.offset());
+            case Reset reset -> Optional.of(reset.offset());
+            case Missing missing ->
+                missing == Missing.NOT_OBSERVED || missing == Missing.STARTS_AT_EARLIEST
+                        ? Optional.of(0L)
+                        : Optional.empty();
+        };
     }
 }

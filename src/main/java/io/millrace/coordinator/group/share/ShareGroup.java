@@ -110,26 +110,25 @@ public final class ShareGroup implements Group {
                                 + (long) topic.partitions().size() * PARTITION_BYTES)
                         .sum();
             }
-            default -> applyTombstone(event);
-        }
-    }
-
-    /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void applyTombstone(ShareGroupEvent event) {
-        if (event instanceof ShareGroupEvent.MemberForgotten member) {
-            members.remove(member.memberId())
-                    .ifPresent(gone -> subscriptions.remove(gone.spec().topicNames()));
-            lastSeenMs.remove(member.memberId());
-        } else if (event instanceof ShareGroupEvent.MemberTargetForgotten target) {
-            members.update(target.memberId(), member -> member.withTarget(PartitionSet.EMPTY));
-        } else if (event instanceof ShareGroupEvent.MemberToldForgotten told) {
-            members.update(told.memberId(), member -> member.withAssignment(0, 0, PartitionSet.EMPTY));
-        } else if (event instanceof ShareGroupEvent.TargetForgotten) {
-            targetEpoch = 0;
-            targetComputedMs = 0;
-        } else if (event instanceof ShareGroupEvent.StatesForgotten) {
-            initialized.clear();
-            initializedBytes = 0;
+            // Compaction may have left only a tombstone, so it must not create a member.
+            case ShareGroupEvent.MemberForgotten member -> {
+                members.remove(member.memberId())
+                        .ifPresent(gone -> subscriptions.remove(gone.spec().topicNames()));
+                lastSeenMs.remove(member.memberId());
+            }
+            case ShareGroupEvent.MemberTargetForgotten target ->
+                members.update(target.memberId(), member -> member.withTarget(PartitionSet.EMPTY));
+            case ShareGroupEvent.MemberToldForgotten told ->
+                members.update(told.memberId(), member -> member.withAssignment(0, 0, PartitionSet.EMPTY));
+            case ShareGroupEvent.TargetForgotten _ -> {
+                targetEpoch = 0;
+                targetComputedMs = 0;
+            }
+            case ShareGroupEvent.StatesForgotten _ -> {
+                initialized.clear();
+                initializedBytes = 0;
+            }
+            case ShareGroupEvent.GroupForgotten _ -> {} // The caller removes the group.
         }
     }
 

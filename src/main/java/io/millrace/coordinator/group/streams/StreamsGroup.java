@@ -77,25 +77,24 @@ public final class StreamsGroup implements Group {
                 updateMember(target.memberId(), before -> before.with(target.target()));
             case StreamsGroupEvent.MemberProgressed member ->
                 updateMember(member.memberId(), before -> before.with(member.progress()));
-            default -> applyTombstone(event);
-        }
-    }
-
-    /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void applyTombstone(StreamsGroupEvent event) {
-        if (event instanceof StreamsGroupEvent.TopologyForgotten) {
-            topology = Optional.empty();
-            topologyBytes = 0;
-        } else if (event instanceof StreamsGroupEvent.TargetForgotten) {
-            targetEpoch = NO_TARGET;
-            targetComputedMs = 0;
-        } else if (event instanceof StreamsGroupEvent.MemberForgotten member) {
-            members.remove(member.memberId());
-            softState.removeMember(member.memberId());
-        } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
-            members.update(target.memberId(), member -> member.with(Tasks.NONE));
-        } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
-            members.update(progress.memberId(), member -> member.with(CurrentTaskAssignment.NEW));
+            // Compaction may have left only a tombstone, so it must not create a member.
+            case StreamsGroupEvent.TopologyForgotten _ -> {
+                topology = Optional.empty();
+                topologyBytes = 0;
+            }
+            case StreamsGroupEvent.TargetForgotten _ -> {
+                targetEpoch = NO_TARGET;
+                targetComputedMs = 0;
+            }
+            case StreamsGroupEvent.MemberForgotten member -> {
+                members.remove(member.memberId());
+                softState.removeMember(member.memberId());
+            }
+            case StreamsGroupEvent.MemberTargetForgotten target ->
+                members.update(target.memberId(), member -> member.with(Tasks.NONE));
+            case StreamsGroupEvent.MemberProgressForgotten progress ->
+                members.update(progress.memberId(), member -> member.with(CurrentTaskAssignment.NEW));
+            case StreamsGroupEvent.GroupForgotten _ -> {} // The caller removes the group.
         }
     }
 

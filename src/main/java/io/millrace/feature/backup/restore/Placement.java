@@ -98,27 +98,21 @@ public final class Placement {
     }
 
     private Optional<MetadataChange> rewrite(MetadataChange change) {
-        if (change instanceof TopicCreated created) {
-            return Optional.of(new TopicCreated(place(created.topic())));
-        }
-        if (change instanceof TopicSoftDeleted soft && original.softDeleted().containsKey(soft.topicId())) {
-            return Optional.of(new TopicSoftDeleted(
-                    soft.topicId(), soft.softDeleted().map(deleted -> deleted.withTopic(place(deleted.topic())))));
-        }
-        if (change instanceof TopicDeleted deleted) {
-            return Optional.of(new TopicDeleted(deleted.topicId(), List.of(first)));
-        }
-        if (change instanceof BrokerConfigChanged configs) {
-            return rewriteConfigs(configs.nodeId(), new HashMap<>(configs.overrides()));
-        }
-        if (change instanceof ControllerElected elected && !standalone) {
-            return Optional.of(new ControllerElected(first, elected.controllerEpoch()));
-        }
-        boolean obsolete = change instanceof BrokerRegistered
-                || change instanceof ControllerElected
-                || (change instanceof QuorumElectionsEnabled && standalone)
-                || (change instanceof MoveChanged moved && moved.move().end().isEmpty());
-        return obsolete ? Optional.empty() : Optional.of(change);
+        return switch (change) {
+            case TopicCreated created -> Optional.of(new TopicCreated(place(created.topic())));
+            case TopicSoftDeleted soft
+            when original.softDeleted().containsKey(soft.topicId()) ->
+                Optional.of(new TopicSoftDeleted(
+                        soft.topicId(), soft.softDeleted().map(deleted -> deleted.withTopic(place(deleted.topic())))));
+            case TopicDeleted deleted -> Optional.of(new TopicDeleted(deleted.topicId(), List.of(first)));
+            case BrokerConfigChanged configs -> rewriteConfigs(configs.nodeId(), new HashMap<>(configs.overrides()));
+            case ControllerElected elected
+            when !standalone -> Optional.of(new ControllerElected(first, elected.controllerEpoch()));
+            case BrokerRegistered _, ControllerElected _ -> Optional.empty();
+            case QuorumElectionsEnabled _ when standalone -> Optional.empty();
+            case MoveChanged moved when moved.move().end().isEmpty() -> Optional.empty();
+            default -> Optional.of(change);
+        };
     }
 
     private Optional<MetadataChange> rewriteConfigs(int nodeId, Map<String, String> configs) {

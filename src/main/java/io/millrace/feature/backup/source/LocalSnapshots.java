@@ -225,13 +225,13 @@ final class LocalSnapshots {
     }
 
     private String versionOf(SnapshotFile file) {
-        if (file instanceof SnapshotFile.Segment part) {
-            return segmentIds.computeIfAbsent(part.segment().identity(), first -> newId()) + "."
-                    + part.segment().truncations();
-        }
-        return file instanceof SnapshotFile.Stored stored
-                ? stored.version()
-                : ((SnapshotFile.Generated) file).version();
+        return switch (file) {
+            case SnapshotFile.Segment part ->
+                segmentIds.computeIfAbsent(part.segment().identity(), first -> newId()) + "."
+                        + part.segment().truncations();
+            case SnapshotFile.Stored stored -> stored.version();
+            case SnapshotFile.Generated generated -> generated.version();
+        };
     }
 
     String newId() {

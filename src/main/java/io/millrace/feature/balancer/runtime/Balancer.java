@@ -166,10 +166,10 @@ public final class Balancer {
 
     private Future<Void> commit(MetadataCommands.Command<Committed> command) {
         return uses.metadata().submit(command).map(outcome -> {
-            if (outcome instanceof Outcome.Done<Committed> done) {
-                onCommitted(done.value());
-            } else if (outcome instanceof Outcome.Refused<Committed> refused) {
-                onError(Headline.NOT_COMMITTED, refused.error().message(), null);
+            switch (outcome) {
+                case Outcome.Done<Committed> done -> onCommitted(done.value());
+                case Outcome.Refused<Committed> refused ->
+                    onError(Headline.NOT_COMMITTED, refused.error().message(), null);
             }
             return null;
         });

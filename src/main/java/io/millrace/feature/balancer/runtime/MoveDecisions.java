@@ -173,11 +173,13 @@ public final class MoveDecisions {
         }
 
         void applyOrReject(Outcome<PartitionChanged> outcome, MoveRegistration move) {
-            if (outcome instanceof Outcome.Done<PartitionChanged> done) {
-                apply(done.value());
-                register(move);
-            } else if (outcome instanceof Outcome.Refused<PartitionChanged> refused) {
-                rejections.add(refused.error().message());
+            switch (outcome) {
+                case Outcome.Done<PartitionChanged> done -> {
+                    apply(done.value());
+                    register(move);
+                }
+                case Outcome.Refused<PartitionChanged> refused ->
+                    rejections.add(refused.error().message());
             }
         }
 

@@ -15,6 +15,7 @@ import io.millrace.feature.iceberg.coordinator.TableCommand.CleanUp;
 import io.millrace.feature.iceberg.coordinator.TableCommand.CreateTable;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Drop;
 import io.millrace.feature.iceberg.coordinator.TableCommand.FindTable;
+import io.millrace.feature.iceberg.coordinator.TableCommand.ListTables;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Release;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Replace;
 import io.millrace.feature.iceberg.coordinator.TableCommand.SetExpectedColumns;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The table coordinator for a set of topics, and the single authority on each table's files and end offsets. Writers
@@ -44,12 +46,12 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     @Override
     public <R> Decision<TableEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         DecisionBuilder<TableEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        decisionBuilder.respond(replyTo, handle(decisionBuilder, command));
+        decisionBuilder.respond(replyTo, handle(decisionBuilder, (TableCommand<R>) command));
         return decisionBuilder.build();
     }
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
-    private <R> R handle(DecisionBuilder<TableEvent> decisionBuilder, Command<R> command) {
+    private <R> R handle(DecisionBuilder<TableEvent> decisionBuilder, TableCommand<R> command) {
         return switch (command) {
             case FindTable find -> (R) table(find.topic());
             case CreateTable begin -> (R) createTable(decisionBuilder, begin);
@@ -74,7 +76,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
             case Drop drop -> (R) drop(decisionBuilder, drop.topic());
             case Adopt adopt -> (R) adopt(decisionBuilder, adopt);
             case Release release -> (R) Boolean.valueOf(release(decisionBuilder, release));
-            default -> (R) all();
+            case ListTables _ -> (R) all();
         };
     }
 
@@ -218,21 +220,23 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
 
     @Override
     public void apply(TableEvent event) {
-        if (event instanceof TableEvent.TopicSet set) {
-            if (set.head() == null) {
-                topics.remove(set.topic());
-            } else {
-                topics.put(set.topic(), set.head());
+        switch (event) {
+            case TableEvent.TopicSet set -> {
+                if (set.head() == null) {
+                    topics.remove(set.topic());
+                } else {
+                    topics.put(set.topic(), set.head());
+                }
             }
-            return;
+            case TableEvent.ColumnsSet set -> update(set.table(), state -> state.apply(set));
+            case TableEvent.SnapshotSet set -> update(set.table(), state -> state.apply(set));
+            case TableEvent.FileSet set -> update(set.table(), state -> state.apply(set));
         }
-        String uuid = event instanceof TableEvent.ColumnsSet columns
-                ? columns.table()
-                : event instanceof TableEvent.SnapshotSet snapshot
-                        ? snapshot.table()
-                        : ((TableEvent.FileSet) event).table();
+    }
+
+    private void update(String uuid, Consumer<TableState> change) {
         TableState book = tableStates.computeIfAbsent(uuid, TableState::new);
-        book.apply(event);
+        change.accept(book);
         if (book.isEmpty()) {
             tableStates.remove(uuid);
         }

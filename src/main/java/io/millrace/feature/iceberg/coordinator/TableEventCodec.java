@@ -35,23 +35,24 @@ public final class TableEventCodec implements EventCodec<TableEvent> {
 
     @Override
     public EncodedEvent encode(TableEvent event) {
-        if (event instanceof TableEvent.TopicSet set) {
-            return record(
-                    key("topic").put("topic", set.topic().toString()),
-                    set.head() == null ? null : TableJson.head(set.head()));
-        } else if (event instanceof TableEvent.ColumnsSet set) {
-            return record(
-                    key("columns").put("table", set.table()).put("schema", set.schemaId()),
-                    set.columns() == null ? null : ColumnsJson.write(set.columns()));
-        } else if (event instanceof TableEvent.SnapshotSet set) {
-            return record(
-                    key("snapshot").put("table", set.table()).put("sequence", set.sequence()),
-                    set.snapshot() == null ? null : TableJson.snapshot(set.snapshot()));
-        }
-        TableEvent.FileSet set = (TableEvent.FileSet) event;
-        return record(
-                key("file").put("table", set.table()).put("name", set.name()),
-                set.file() == null ? null : TableFileJson.write(set.file()));
+        return switch (event) {
+            case TableEvent.TopicSet set ->
+                record(
+                        key("topic").put("topic", set.topic().toString()),
+                        set.head() == null ? null : TableJson.head(set.head()));
+            case TableEvent.ColumnsSet set ->
+                record(
+                        key("columns").put("table", set.table()).put("schema", set.schemaId()),
+                        set.columns() == null ? null : ColumnsJson.write(set.columns()));
+            case TableEvent.SnapshotSet set ->
+                record(
+                        key("snapshot").put("table", set.table()).put("sequence", set.sequence()),
+                        set.snapshot() == null ? null : TableJson.snapshot(set.snapshot()));
+            case TableEvent.FileSet set ->
+                record(
+                        key("file").put("table", set.table()).put("name", set.name()),
+                        set.file() == null ? null : TableFileJson.write(set.file()));
+        };
     }
 
     private static ObjectNode key(String kind) {

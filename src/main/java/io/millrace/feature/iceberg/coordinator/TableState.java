@@ -28,15 +28,19 @@ final class TableState {
         this.uuid = uuid;
     }
 
-    void apply(TableEvent event) {
+    void apply(TableEvent.ColumnsSet set) {
         version = null;
-        if (event instanceof TableEvent.ColumnsSet set) {
-            put(schemas, set.schemaId(), set.columns());
-        } else if (event instanceof TableEvent.SnapshotSet set) {
-            put(snapshots, set.sequence(), set.snapshot());
-        } else if (event instanceof TableEvent.FileSet set) {
-            put(files, set.name(), set.file());
-        }
+        put(schemas, set.schemaId(), set.columns());
+    }
+
+    void apply(TableEvent.SnapshotSet set) {
+        version = null;
+        put(snapshots, set.sequence(), set.snapshot());
+    }
+
+    void apply(TableEvent.FileSet set) {
+        version = null;
+        put(files, set.name(), set.file());
     }
 
     private static <K, V> void put(Map<K, V> map, K key, @Nullable V value) {

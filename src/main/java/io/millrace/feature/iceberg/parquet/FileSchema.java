@@ -72,7 +72,7 @@ final class FileSchema {
                 thrift.begin(10).emptyStruct(MAP_LOGICAL).end().end();
                 repeated("key_value", List.of(map.key(), map.value()), ownDefinition, repetition);
             }
-            default -> leaf(column, ownDefinition, repetition);
+            case Plain _, Decimal _ -> leaf(column, ownDefinition, repetition);
         }
         path.removeLast();
     }

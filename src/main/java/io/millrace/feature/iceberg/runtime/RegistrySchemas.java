@@ -52,9 +52,10 @@ public final class RegistrySchemas implements RowSchemas {
 
     @Override
     public Outcome<ParsedSchema> find(SchemaTag tag) throws IOException {
-        Future<Optional<ParsedSchema>> asked = tag instanceof SchemaTag.Id byNumber
-                ? lookup.find(byNumber.id())
-                : lookup.find(((SchemaTag.Guid) tag).guid());
+        Future<Optional<ParsedSchema>> asked = switch (tag) {
+            case SchemaTag.Id(int id) -> lookup.find(id);
+            case SchemaTag.Guid named -> lookup.find(named.guid());
+        };
         return BlockingAwait.await(asked, "the schema registry")
                 .<Outcome<ParsedSchema>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(

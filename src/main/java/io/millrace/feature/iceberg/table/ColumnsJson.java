@@ -56,24 +56,22 @@ public final class ColumnsJson {
     }
 
     private static JsonNode type(ColumnType type, boolean whole) {
-        if (type instanceof Struct struct) {
-            return struct(struct.columns(), whole);
-        }
-        if (type instanceof ListOf list) {
-            ObjectNode json = NODES.objectNode().put("type", "list");
-            part(json, "element", list.element(), whole);
-            return json.put("element-required", list.element().required());
-        }
-        if (type instanceof MapOf map) {
-            ObjectNode json = NODES.objectNode().put("type", "map");
-            part(json, "key", map.key(), whole);
-            part(json, "value", map.value(), whole);
-            return json.put("value-required", map.value().required());
-        }
-        return NODES.textNode(
-                type instanceof Decimal decimal
-                        ? "decimal(" + decimal.precision() + ", " + decimal.scale() + ")"
-                        : ((Plain) type).name().toLowerCase(Locale.ROOT));
+        return switch (type) {
+            case Struct struct -> struct(struct.columns(), whole);
+            case ListOf list -> {
+                ObjectNode json = NODES.objectNode().put("type", "list");
+                part(json, "element", list.element(), whole);
+                yield json.put("element-required", list.element().required());
+            }
+            case MapOf map -> {
+                ObjectNode json = NODES.objectNode().put("type", "map");
+                part(json, "key", map.key(), whole);
+                part(json, "value", map.value(), whole);
+                yield json.put("value-required", map.value().required());
+            }
+            case Decimal(int precision, int scale) -> NODES.textNode("decimal(" + precision + ", " + scale + ")");
+            case Plain plain -> NODES.textNode(plain.name().toLowerCase(Locale.ROOT));
+        };
     }
 
     private static void part(ObjectNode json, String name, Column part, boolean whole) {

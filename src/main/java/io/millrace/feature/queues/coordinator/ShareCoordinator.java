@@ -67,20 +67,17 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         @SuppressWarnings("unchecked") // Every ShareCommand has this reply type.
         ReplyToken<ShareState> to = (ReplyToken<ShareState>) replyTo;
         DecisionBuilder<ShareEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        if (command instanceof ShareCommand.Initialize initialize) {
-            initialize(initialize, to, decisionBuilder);
-        } else if (command instanceof ShareCommand.Read read) {
-            read(read, to, decisionBuilder);
-        } else if (command instanceof ShareCommand.ReadDelays read) {
-            admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
-                    .ifPresent(share -> decisionBuilder.respond(to, share.delaysFrom(read.fromOffset())));
-        } else if (command instanceof ShareCommand.ReadPage read) {
-            admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
-                    .ifPresent(share -> decisionBuilder.respond(to, share.pageFrom(read.fromOffset())));
-        } else if (command instanceof ShareCommand.Write write) {
-            write(write, to, decisionBuilder);
-        } else if (command instanceof ShareCommand.Delete delete) {
-            delete(delete, to, decisionBuilder);
+        switch ((ShareCommand) command) {
+            case ShareCommand.Initialize initialize -> initialize(initialize, to, decisionBuilder);
+            case ShareCommand.Read read -> read(read, to, decisionBuilder);
+            case ShareCommand.ReadDelays read ->
+                admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
+                        .ifPresent(share -> decisionBuilder.respond(to, share.delaysFrom(read.fromOffset())));
+            case ShareCommand.ReadPage read ->
+                admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
+                        .ifPresent(share -> decisionBuilder.respond(to, share.pageFrom(read.fromOffset())));
+            case ShareCommand.Write write -> write(write, to, decisionBuilder);
+            case ShareCommand.Delete delete -> delete(delete, to, decisionBuilder);
         }
         return decisionBuilder.build();
     }
@@ -261,14 +258,16 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     @Override
     public void apply(ShareEvent event) {
         heapBytes -= heapBytes(event.key());
-        if (event instanceof ShareEvent.Snapshot snapshot) {
-            shares.computeIfAbsent(snapshot.key(), key -> new StoredShare(pages))
-                    .reset(snapshot);
-        } else if (event instanceof ShareEvent.Update update) {
-            // An update without a preceding snapshot is a leftover from a log whose beginning was deleted.
-            find(update.key()).ifPresent(share -> share.update(update));
-        } else {
-            Optional.ofNullable(shares.remove(event.key())).ifPresent(StoredShare::close);
+        switch (event) {
+            case ShareEvent.Snapshot snapshot ->
+                shares.computeIfAbsent(snapshot.key(), key -> new StoredShare(pages))
+                        .reset(snapshot);
+            case ShareEvent.Update update -> {
+                // An update without a preceding snapshot is a leftover from a log whose beginning was deleted.
+                find(update.key()).ifPresent(share -> share.update(update));
+            }
+            case ShareEvent.Forgotten _ ->
+                Optional.ofNullable(shares.remove(event.key())).ifPresent(StoredShare::close);
         }
         heapBytes += heapBytes(event.key());
         heap.resize(heapBytes);

@@ -43,45 +43,49 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
 
     @Override
     public EncodedEvent encode(ShareEvent event) {
-        if (event instanceof ShareEvent.Snapshot snapshot) {
-            ShareState state = snapshot.state();
-            RecordWriter value = new RecordWriter(VERSION, true)
-                    .writeInt(snapshot.number())
-                    .writeInt(state.stateEpoch())
-                    .writeInt(state.leaderEpoch())
-                    .writeLong(state.startOffset())
-                    .writeLong(snapshot.createdMs())
-                    .writeLong(snapshot.writtenMs());
-            long unlisted = state.unlistedOffset();
-            writeRuns(
-                    value,
-                    state.runs().stream().filter(run -> run.first() < unlisted).toList());
-            writeCounts(
-                    value,
-                    state.settledCount(),
-                    Optional.of(state.totals()).filter(totals -> !totals.equals(ShareTotals.ZERO)));
-            if (unlisted != ShareState.ALL_LISTED) {
-                value.tagged(
-                        UNLISTED_TAG,
+        return switch (event) {
+            case ShareEvent.Snapshot snapshot -> {
+                ShareState state = snapshot.state();
+                RecordWriter value = new RecordWriter(VERSION, true)
+                        .writeInt(snapshot.number())
+                        .writeInt(state.stateEpoch())
+                        .writeInt(state.leaderEpoch())
+                        .writeLong(state.startOffset())
+                        .writeLong(snapshot.createdMs())
+                        .writeLong(snapshot.writtenMs());
+                long unlisted = state.unlistedOffset();
+                writeRuns(
+                        value,
                         state.runs().stream()
-                                .filter(run -> run.first() >= unlisted)
-                                .toList(),
-                        (out, runs) -> writeRuns(out.writeLong(unlisted), runs));
+                                .filter(run -> run.first() < unlisted)
+                                .toList());
+                writeCounts(
+                        value,
+                        state.settledCount(),
+                        Optional.of(state.totals()).filter(totals -> !totals.equals(ShareTotals.ZERO)));
+                if (unlisted != ShareState.ALL_LISTED) {
+                    value.tagged(
+                            UNLISTED_TAG,
+                            state.runs().stream()
+                                    .filter(run -> run.first() >= unlisted)
+                                    .toList(),
+                            (out, runs) -> writeRuns(out.writeLong(unlisted), runs));
+                }
+                writeCompactedBelow(value, state.totals());
+                yield new EncodedEvent(key(SNAPSHOT, event.key()), value.end().finish());
             }
-            writeCompactedBelow(value, state.totals());
-            return new EncodedEvent(key(SNAPSHOT, event.key()), value.end().finish());
-        }
-        if (event instanceof ShareEvent.Update update) {
-            RecordWriter value = new RecordWriter(VERSION, true)
-                    .writeInt(update.number())
-                    .writeInt(update.leaderEpoch())
-                    .writeLong(update.startOffset());
-            writeRuns(value, update.changes());
-            writeCounts(value, update.settledCount(), update.totals());
-            update.totals().ifPresent(totals -> writeCompactedBelow(value, totals));
-            return new EncodedEvent(key(UPDATE, event.key()), value.end().finish());
-        }
-        return new EncodedEvent(key(SNAPSHOT, event.key()), null);
+            case ShareEvent.Update update -> {
+                RecordWriter value = new RecordWriter(VERSION, true)
+                        .writeInt(update.number())
+                        .writeInt(update.leaderEpoch())
+                        .writeLong(update.startOffset());
+                writeRuns(value, update.changes());
+                writeCounts(value, update.settledCount(), update.totals());
+                update.totals().ifPresent(totals -> writeCompactedBelow(value, totals));
+                yield new EncodedEvent(key(UPDATE, event.key()), value.end().finish());
+            }
+            case ShareEvent.Forgotten _ -> new EncodedEvent(key(SNAPSHOT, event.key()), null);
+        };
     }
 
     private static ByteBuffer key(int kind, ShareKey key) {

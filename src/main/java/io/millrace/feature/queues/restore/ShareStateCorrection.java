@@ -61,16 +61,17 @@ public final class ShareStateCorrection implements Correction {
     }
 
     private void accept(ShareEvent event) {
-        if (event instanceof ShareEvent.Snapshot snapshot) {
-            ShareState state = snapshot.state();
-            Progress begun = new Progress(snapshot.number(), state.leaderEpoch(), state.startOffset(), -1);
-            shares.put(snapshot.key(), begun.with(state.leaderEpoch(), state.startOffset(), state.runs()));
-        } else if (event instanceof ShareEvent.Update update) {
-            shares.computeIfPresent(
-                    update.key(),
-                    (key, reach) -> reach.with(update.leaderEpoch(), update.startOffset(), update.changes()));
-        } else {
-            shares.remove(event.key());
+        switch (event) {
+            case ShareEvent.Snapshot snapshot -> {
+                ShareState state = snapshot.state();
+                Progress begun = new Progress(snapshot.number(), state.leaderEpoch(), state.startOffset(), -1);
+                shares.put(snapshot.key(), begun.with(state.leaderEpoch(), state.startOffset(), state.runs()));
+            }
+            case ShareEvent.Update update ->
+                shares.computeIfPresent(
+                        update.key(),
+                        (key, reach) -> reach.with(update.leaderEpoch(), update.startOffset(), update.changes()));
+            case ShareEvent.Forgotten _ -> shares.remove(event.key());
         }
     }
 

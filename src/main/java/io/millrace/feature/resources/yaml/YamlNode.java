@@ -101,7 +101,11 @@ public sealed interface YamlNode {
     }
 
     private InvalidFileException wrongType(String what, String expected) {
-        String found = this instanceof Mapping ? "a mapping" : this instanceof Sequence ? "a list" : "a single value";
+        String found = switch (this) {
+            case Mapping _ -> "a mapping";
+            case Sequence _ -> "a list";
+            case Scalar _ -> "a single value";
+        };
         return error(what + " must be " + expected + ", but is " + (isNull() ? "empty" : found) + ".");
     }
 }

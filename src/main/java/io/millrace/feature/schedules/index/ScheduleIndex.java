@@ -313,17 +313,27 @@ public final class ScheduleIndex implements LiveRecords {
         Optional<String> id = Optional.empty();
         if (!(parsed instanceof Outcome.Done<Instruction> done)) {
             add(offset, record.timestampMs(), id, OptionalLong.empty()); // Delivery writes it to the DLQ.
-        } else if (done.value() instanceof Instruction.Deliver deliver) {
-            id = deliver.id();
-            OptionalLong declaration = deliver.repetition().isPresent()
-                    ? OptionalLong.of(pending.hashDeclaration(record, headers))
-                    : OptionalLong.empty();
-            add(offset, dueMs(record, headers, deliver), id, declaration);
-        } else if (done.value() instanceof Instruction.CancelId cancel) {
-            id = Optional.of(cancel.id());
-            pendingOf(cancel).filter(due -> due.offset() < offset).ifPresent(due -> pending.remove(due.offset()));
-        } else if (done.value() instanceof Instruction.CancelOffset cancel && cancel.offset() < offset) {
-            remove(cancel.offset(), openOffset);
+        } else {
+            switch (done.value()) {
+                case Instruction.Deliver deliver -> {
+                    id = deliver.id();
+                    OptionalLong declaration = deliver.repetition().isPresent()
+                            ? OptionalLong.of(pending.hashDeclaration(record, headers))
+                            : OptionalLong.empty();
+                    add(offset, dueMs(record, headers, deliver), id, declaration);
+                }
+                case Instruction.CancelId cancel -> {
+                    id = Optional.of(cancel.id());
+                    pendingOf(cancel)
+                            .filter(due -> due.offset() < offset)
+                            .ifPresent(due -> pending.remove(due.offset()));
+                }
+                case Instruction.CancelOffset cancel -> {
+                    if (cancel.offset() < offset) {
+                        remove(cancel.offset(), openOffset);
+                    }
+                }
+            }
         }
         if (id.isPresent() && openOffset < offset) {
             early.cancelBefore(pending.hash(id.get()), offset);

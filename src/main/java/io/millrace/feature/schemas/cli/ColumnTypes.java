@@ -45,15 +45,17 @@ final class ColumnTypes {
     }
 
     private static ColumnType of(Shape shape) {
-        if (!(shape instanceof Shape.Primitive primitive)) {
-            return shape instanceof Shape.Decimal ? ColumnType.NUMBER : ColumnType.JSON;
-        }
-        return switch (primitive) {
-            case BOOLEAN -> ColumnType.BOOLEAN;
-            case INT, LONG -> ColumnType.INTEGER;
-            case FLOAT, DOUBLE -> ColumnType.NUMBER;
-            case TEXT, BYTES -> ColumnType.STRING;
-            case DATE, INSTANT, LOCAL_TIME -> ColumnType.DATE;
+        return switch (shape) {
+            case Shape.Primitive primitive ->
+                switch (primitive) {
+                    case BOOLEAN -> ColumnType.BOOLEAN;
+                    case INT, LONG -> ColumnType.INTEGER;
+                    case FLOAT, DOUBLE -> ColumnType.NUMBER;
+                    case TEXT, BYTES -> ColumnType.STRING;
+                    case DATE, INSTANT, LOCAL_TIME -> ColumnType.DATE;
+                };
+            case Shape.Decimal _ -> ColumnType.NUMBER;
+            case Shape.Fields _, Shape.Elements _, Shape.Entries _ -> ColumnType.JSON;
         };
     }
 }

@@ -38,10 +38,11 @@ final class SchemaClient {
      * it.
      */
     Optional<Outcome<ParsedSchema>> find(SchemaTag tag) {
-        return get(tag instanceof SchemaTag.Id named
-                        ? "/schemas/ids/" + named.id()
-                        : "/schemas/guids/" + ((SchemaTag.Guid) tag).guid())
-                .map(this::parsed);
+        String path = switch (tag) {
+            case SchemaTag.Id(int id) -> "/schemas/ids/" + id;
+            case SchemaTag.Guid named -> "/schemas/guids/" + named.guid();
+        };
+        return get(path).map(this::parsed);
     }
 
     /** Returns the latest schema of a subject, or empty if the subject does not exist. */

@@ -17,9 +17,10 @@ public sealed interface RegistryResult<T> {
 
     /** Maps a successful result, and passes an error through unchanged. */
     default <R> RegistryResult<R> map(Function<? super T, ? extends R> convert) {
-        return this instanceof Success<T> granted
-                ? new Success<>(convert.apply(granted.value()))
-                : ((Rejected<T>) this).cast();
+        return switch (this) {
+            case Success<T> granted -> new Success<>(convert.apply(granted.value()));
+            case Rejected<T> rejected -> rejected.cast();
+        };
     }
 
     /** The registry's errors. Each has an error code that clients recognize. */

@@ -44,22 +44,24 @@ public final class RegistrySettings {
         heapBytes.addAndGet(SchemaFootprint.ofSetting(subject, value) - SchemaFootprint.ofSetting(subject, old));
     }
 
-    void apply(SchemaEvent event) {
-        if (event instanceof SchemaEvent.ConfigSet configured) {
-            trackKey(
-                    nonCanonicalConfigKeys,
-                    configured.subject(),
-                    configured.nonCanonicalKey(),
-                    configured.settings() != null);
-            Map<String, @Nullable Object> settings = configured.settings();
-            set(configs, configured.subject(), settings == null || settings.isEmpty() ? null : settings);
-        } else if (event instanceof SchemaEvent.NonCanonicalKeyRemoved removed) {
-            nonCanonicalConfigKeys.values().forEach(keys -> keys.remove(removed.key()));
-            nonCanonicalModeKeys.values().forEach(keys -> keys.remove(removed.key()));
-        } else if (event instanceof SchemaEvent.ModeSet set) {
-            trackKey(nonCanonicalModeKeys, set.subject(), set.nonCanonicalKey(), set.mode() != null);
-            set(modes, set.subject(), set.mode());
-        }
+    void apply(SchemaEvent.ConfigSet configured) {
+        trackKey(
+                nonCanonicalConfigKeys,
+                configured.subject(),
+                configured.nonCanonicalKey(),
+                configured.settings() != null);
+        Map<String, @Nullable Object> settings = configured.settings();
+        set(configs, configured.subject(), settings == null || settings.isEmpty() ? null : settings);
+    }
+
+    void apply(SchemaEvent.NonCanonicalKeyRemoved removed) {
+        nonCanonicalConfigKeys.values().forEach(keys -> keys.remove(removed.key()));
+        nonCanonicalModeKeys.values().forEach(keys -> keys.remove(removed.key()));
+    }
+
+    void apply(SchemaEvent.ModeSet set) {
+        trackKey(nonCanonicalModeKeys, set.subject(), set.nonCanonicalKey(), set.mode() != null);
+        set(modes, set.subject(), set.mode());
     }
 
     private static void trackKey(Map<SubjectName, Set<String>> keys, SubjectName subject, String key, boolean isThere) {

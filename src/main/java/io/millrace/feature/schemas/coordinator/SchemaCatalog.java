@@ -66,7 +66,10 @@ public final class SchemaCatalog {
             }
             case SchemaEvent.HighestIds given ->
                 given.highest().forEach((context, id) -> highestIds.merge(context, id, Math::max));
-            default -> settings.apply(event);
+            case SchemaEvent.ConfigSet configured -> settings.apply(configured);
+            case SchemaEvent.ModeSet set -> settings.apply(set);
+            case SchemaEvent.NonCanonicalKeyRemoved removed -> settings.apply(removed);
+            case SchemaEvent.SoftDeletionRemoved _ -> {}
         }
     }
 

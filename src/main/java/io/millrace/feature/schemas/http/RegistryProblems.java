@@ -10,11 +10,11 @@ final class RegistryProblems {
 
     /** Returns a successful result or throws the rejection, which the resource's caller turns into a response. */
     static <T> T valueOf(RegistryResult<T> registryResult) {
-        if (registryResult instanceof RegistryResult.Success<T> granted) {
-            return granted.value();
-        }
-        RegistryResult.Rejected<T> denied = (RegistryResult.Rejected<T>) registryResult;
-        throw new RequestRejectedException(code(denied.errorCode()), denied.message());
+        return switch (registryResult) {
+            case RegistryResult.Success<T> granted -> granted.value();
+            case RegistryResult.Rejected<T> denied ->
+                throw new RequestRejectedException(code(denied.errorCode()), denied.message());
+        };
     }
 
     private static ProblemCode code(RegistryResult.ErrorCode fault) {

@@ -13,13 +13,12 @@ final class DeclaredObject implements DeclaredType {
     }
 
     static List<DeclaredType> in(Shape shape) {
-        if (shape instanceof Shape.Elements list) {
-            return in(list.element());
-        }
-        if (shape instanceof Shape.Entries map) {
-            return List.of(new DeclaredType.MapOf(in(map.value())));
-        }
-        return shape instanceof Shape.Fields object ? List.of(new DeclaredObject(object)) : List.of();
+        return switch (shape) {
+            case Shape.Elements list -> in(list.element());
+            case Shape.Entries map -> List.of(new DeclaredType.MapOf(in(map.value())));
+            case Shape.Fields object -> List.of(new DeclaredObject(object));
+            case Shape.Primitive _, Shape.Decimal _ -> List.of();
+        };
     }
 
     @Override

@@ -129,9 +129,10 @@ final class RegistryDecoder implements PayloadDecoder {
 
     @Override
     public Future<Void> fetch(SchemaTag tag) {
-        Future<Optional<ParsedSchema>> found = tag instanceof SchemaTag.Id named
-                ? schemas.find(named.id())
-                : schemas.find(((SchemaTag.Guid) tag).guid());
+        Future<Optional<ParsedSchema>> found = switch (tag) {
+            case SchemaTag.Id(int id) -> schemas.find(id);
+            case SchemaTag.Guid named -> schemas.find(named.guid());
+        };
         return found.compose(schema -> complete(tag, schema))
                 .otherwise(failure -> {
                     hasFailedFetch = true;

@@ -133,9 +133,10 @@ final class KnownSchemas implements SchemaLookup {
 
     private List<SchemaVersion> related(SchemaTag schema, Predicate<SubjectName> preferred) {
         SchemaCatalog catalog = replica.catalog();
-        List<SchemaVersion> uses = schema instanceof SchemaTag.Id named
-                ? catalog.versionsById(SubjectName.DEFAULT_CONTEXT, named.id())
-                : catalog.versionsByGuid(((SchemaTag.Guid) schema).guid());
+        List<SchemaVersion> uses = switch (schema) {
+            case SchemaTag.Id(int id) -> catalog.versionsById(SubjectName.DEFAULT_CONTEXT, id);
+            case SchemaTag.Guid named -> catalog.versionsByGuid(named.guid());
+        };
         boolean hasPreferred = uses.stream().map(SchemaVersion::subject).anyMatch(preferred);
         Map<UUID, SchemaVersion> distinct = new LinkedHashMap<>();
         uses.stream()

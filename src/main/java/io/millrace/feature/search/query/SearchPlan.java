@@ -59,9 +59,11 @@ record SearchPlan(int partition, long begin, long end, boolean endsAtOpenTransac
                 ? first
                 : find(request.from(), request, partition, offsets);
         return Future.all(first, visible, from).map(all -> {
-            long to = request.to() instanceof OffsetSelector.AtOffset at
-                    ? at.offset()
-                    : request.to() instanceof OffsetSelector.Earliest ? first.result() : Long.MAX_VALUE;
+            long to = switch (request.to()) {
+                case OffsetSelector.AtOffset at -> at.offset();
+                case OffsetSelector.Earliest _ -> first.result();
+                case OffsetSelector.Latest _, OffsetSelector.AtTime _ -> Long.MAX_VALUE;
+            };
             long last = Math.max(written.result(), visible.result());
             long begin = Math.max(first.result(), Math.min(from.result(), last));
             long end = Math.max(begin, Math.min(to, visible.result()));

@@ -62,13 +62,15 @@ final class CommittedOffsetCorrection implements Correction {
             return;
         }
         codec.decode(key, value).ifPresent(event -> {
-            if (event instanceof OffsetForgotten forgotten) {
-                committedOffsets.remove(new GroupPartition(forgotten.groupId(), forgotten.partition()));
-            } else if (event instanceof OffsetCommitted committed && batch.isTransactional()) {
-                open.computeIfAbsent(batch.producerId(), first -> new ArrayList<>())
-                        .add(committed);
-            } else if (event instanceof OffsetCommitted committed) {
-                put(committed);
+            switch (event) {
+                case OffsetForgotten forgotten ->
+                    committedOffsets.remove(new GroupPartition(forgotten.groupId(), forgotten.partition()));
+                case OffsetCommitted committed
+                when batch.isTransactional() ->
+                    open.computeIfAbsent(batch.producerId(), first -> new ArrayList<>())
+                            .add(committed);
+                case OffsetCommitted committed -> put(committed);
+                default -> {}
             }
         });
     }

@@ -49,9 +49,10 @@ final class StoredBackups {
         // Of two equal backups the first one is taken: the pieces may already be partly deleted.
         return candidates.stream()
                 .max(Comparator.comparingInt(Backup::leaderEpoch).thenComparingLong(Backup::endOffset))
-                .map(backup -> backup instanceof Backup.Bundled bundled
-                        ? node(bundled.nodeId()).readable(key, bundled, losses)
-                        : readable((Backup.PerPartition) backup, losses));
+                .map(backup -> switch (backup) {
+                    case Backup.Bundled bundled -> node(bundled.nodeId()).readable(key, bundled, losses);
+                    case Backup.PerPartition pieces -> readable(pieces, losses);
+                });
     }
 
     private Optional<Backup> pieces(PartitionId key) throws IOException {
@@ -93,12 +94,11 @@ final class StoredBackups {
     void download(Map<PartitionId, RestoredLog> logs) throws IOException {
         Map<Integer, Map<PartitionId, BackupIndex.Entry>> byNode = new TreeMap<>();
         for (Map.Entry<PartitionId, RestoredLog> log : logs.entrySet()) {
-            Backup backup = log.getValue().backup();
-            if (backup instanceof Backup.Bundled bundled) {
-                byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
-                        .put(log.getKey(), bundled.entry());
-            } else {
-                download((Backup.PerPartition) backup, log.getValue());
+            switch (log.getValue().backup()) {
+                case Backup.Bundled bundled ->
+                    byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
+                            .put(log.getKey(), bundled.entry());
+                case Backup.PerPartition pieces -> download(pieces, log.getValue());
             }
         }
         for (Map.Entry<Integer, Map<PartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {

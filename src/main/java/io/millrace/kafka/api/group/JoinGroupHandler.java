@@ -46,10 +46,11 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
             if (outcome instanceof Outcome.Refused<JoinGroup.Reply> refused) {
                 return failed(version, ErrorCodes.of(refused.error().reason()), memberId(request, refused.error()));
             }
-            JoinGroup.Reply reply = outcome.orElseThrow();
-            return reply instanceof JoinGroup.Joined joined
-                    ? joined(joined)
-                    : failed(version, Errors.MEMBER_ID_REQUIRED, ((JoinGroup.MemberIdAssigned) reply).memberId());
+            return switch (outcome.orElseThrow()) {
+                case JoinGroup.Joined joined -> joined(joined);
+                case JoinGroup.MemberIdAssigned assigned ->
+                    failed(version, Errors.MEMBER_ID_REQUIRED, assigned.memberId());
+            };
         });
     }
 

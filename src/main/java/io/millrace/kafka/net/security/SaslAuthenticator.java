@@ -290,13 +290,13 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     }
 
     private static byte[] serverMessage(LoginExchange now, LoginStep step) {
-        if (step instanceof LoginStep.Challenge challenge) {
-            return challenge.message().getBytes(now.charset());
-        }
-        if (step instanceof LoginStep.ErrorChallenge error) {
-            return error.message().getBytes(now.charset());
-        }
-        return ((LoginStep.Success) step).message().getBytes(now.charset());
+        return switch (step) {
+            case LoginStep.Challenge challenge -> challenge.message().getBytes(now.charset());
+            case LoginStep.ErrorChallenge error -> error.message().getBytes(now.charset());
+            case LoginStep.Success success -> success.message().getBytes(now.charset());
+            case LoginStep.Failure _, LoginStep.Deferred _ ->
+                throw new IllegalArgumentException("the step has no server message");
+        };
     }
 
     private Future<LoginStep> step(LoginExchange now, byte[] message) {
@@ -325,20 +325,23 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
 
     /** Records the outcome if this step ends the exchange. */
     private LoginStep recordOutcome(LoginStep step) {
-        if (step instanceof LoginStep.Success done) {
-            revoked = revoked.filter(producer -> done.credential().equals(Optional.of(producer.revoked())));
-            return revoked.isPresent() ? admitRevoked(done) : admit(done);
-        }
-        if (step instanceof LoginStep.Failure failure) {
-            client.filter(known -> policy.reconnecting().contains(known, failure.user()))
-                    .ifPresent(this::expectRetry);
-            return onRejected(failure);
-        }
-        if (step instanceof LoginStep.ErrorChallenge now) {
-            pendingError = now;
-            onRejected(now.failure());
-        }
-        return step;
+        return switch (step) {
+            case LoginStep.Success done -> {
+                revoked = revoked.filter(producer -> done.credential().equals(Optional.of(producer.revoked())));
+                yield revoked.isPresent() ? admitRevoked(done) : admit(done);
+            }
+            case LoginStep.Failure failure -> {
+                client.filter(known -> policy.reconnecting().contains(known, failure.user()))
+                        .ifPresent(this::expectRetry);
+                yield onRejected(failure);
+            }
+            case LoginStep.ErrorChallenge now -> {
+                pendingError = now;
+                onRejected(now.failure());
+                yield step;
+            }
+            case LoginStep.Challenge _, LoginStep.Deferred _ -> step;
+        };
     }
 
     private LoginStep admit(LoginStep.Success done) {

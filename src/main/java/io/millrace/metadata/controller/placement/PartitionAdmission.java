@@ -95,25 +95,27 @@ public final class PartitionAdmission {
 
     /** Adds what a change creates, and returns the name of its topic. */
     private static Optional<String> count(ClusterImage image, MetadataChange change, ReplicaLoad added) {
-        if (change instanceof TopicCreated created) {
-            added.addTopic(created.topic(), 1);
-            return Optional.of(created.topic().name());
-        }
-        if (change instanceof PartitionsAdded more) {
-            added.addPartitions(more.partitions(), 1);
-            return image.topic(more.topicId()).map(TopicRegistration::name);
-        }
-        if (change instanceof PartitionChanged changed) {
-            Optional<TopicRegistration> topic = image.topic(changed.topicId());
-            List<Integer> before = topic.flatMap(
-                            found -> found.partition(changed.partition().partition()))
-                    .map(PartitionRegistration::replicas)
-                    .orElse(List.of());
-            changed.partition().replicas().stream()
-                    .filter(node -> !before.contains(node))
-                    .forEach(node -> added.addReplicas(node, 1));
-            return topic.map(TopicRegistration::name);
-        }
-        return Optional.empty();
+        return switch (change) {
+            case TopicCreated created -> {
+                added.addTopic(created.topic(), 1);
+                yield Optional.of(created.topic().name());
+            }
+            case PartitionsAdded more -> {
+                added.addPartitions(more.partitions(), 1);
+                yield image.topic(more.topicId()).map(TopicRegistration::name);
+            }
+            case PartitionChanged changed -> {
+                Optional<TopicRegistration> topic = image.topic(changed.topicId());
+                List<Integer> before = topic.flatMap(
+                                found -> found.partition(changed.partition().partition()))
+                        .map(PartitionRegistration::replicas)
+                        .orElse(List.of());
+                changed.partition().replicas().stream()
+                        .filter(node -> !before.contains(node))
+                        .forEach(node -> added.addReplicas(node, 1));
+                yield topic.map(TopicRegistration::name);
+            }
+            default -> Optional.empty();
+        };
     }
 }

@@ -62,15 +62,15 @@ public final class ResizePlan {
     }
 
     private int targetFactor(List<Integer> current) {
-        if (resize instanceof Resize.Replicate replicate) {
-            return replicate.replicationFactor();
-        }
-        if (resize instanceof Resize.Grow grow) {
-            return Math.max(current.size(), grow.replicationFactor());
-        }
-        Set<Integer> hosts = new HashSet<>(planner.eligible());
-        current.stream().filter(node -> !planner.isDraining(node)).forEach(hosts::add);
-        return Math.max(1, Math.min(current.size(), hosts.size()));
+        return switch (resize) {
+            case Resize.Replicate replicate -> replicate.replicationFactor();
+            case Resize.Grow grow -> Math.max(current.size(), grow.replicationFactor());
+            case Resize.Shrink _ -> {
+                Set<Integer> hosts = new HashSet<>(planner.eligible());
+                current.stream().filter(node -> !planner.isDraining(node)).forEach(hosts::add);
+                yield Math.max(1, Math.min(current.size(), hosts.size()));
+            }
+        };
     }
 
     private void block(PartitionName name, String why) {

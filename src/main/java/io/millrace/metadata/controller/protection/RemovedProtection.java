@@ -47,13 +47,14 @@ public record RemovedProtection(String topic, String key, String before, String 
 
     /** Returns the protections that a change removes from an image. */
     public static List<RemovedProtection> by(MetadataChange change, ClusterImage image, BrokerConfig startup) {
-        if (change instanceof MetadataChange.TopicConfigChanged changed) {
-            return by(changed.topicId(), changed.overrides(), image, startup);
-        }
-        return change instanceof MetadataChange.ViewChanged changed
-                        && changed.view().isPresent()
-                ? by(changed.viewId(), changed.view().get().overrides(), image, startup)
-                : List.of();
+        return switch (change) {
+            case MetadataChange.TopicConfigChanged changed ->
+                by(changed.topicId(), changed.overrides(), image, startup);
+            case MetadataChange.ViewChanged changed
+            when changed.view().isPresent() ->
+                by(changed.viewId(), changed.view().get().overrides(), image, startup);
+            default -> List.of();
+        };
     }
 
     private static List<RemovedProtection> by(

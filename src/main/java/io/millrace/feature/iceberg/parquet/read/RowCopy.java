@@ -75,12 +75,12 @@ public final class RowCopy {
     }
 
     private static List<Column> children(ColumnType type) {
-        if (type instanceof ColumnType.Struct struct) {
-            return struct.columns();
-        } else if (type instanceof ColumnType.ListOf list) {
-            return List.of(list.element());
-        }
-        return type instanceof ColumnType.MapOf map ? List.of(map.key(), map.value()) : List.of();
+        return switch (type) {
+            case ColumnType.Struct struct -> struct.columns();
+            case ColumnType.ListOf list -> List.of(list.element());
+            case ColumnType.MapOf map -> List.of(map.key(), map.value());
+            case ColumnType.Plain _, ColumnType.Decimal _ -> List.of();
+        };
     }
 
     private void copyGroup(ParquetReader source, BitSet skipped) throws IOException {

@@ -76,16 +76,18 @@ final class ColumnNames {
     }
 
     private static String typeSuffix(Shape shape) {
-        if (shape instanceof Shape.Primitive simple) {
-            return switch (simple) {
-                case TEXT -> "string";
-                case BYTES -> "binary";
-                case INSTANT, LOCAL_TIME -> "timestamp";
-                default -> lower(shape.toString());
-            };
-        }
-        return shape instanceof Shape.Decimal
-                ? "decimal"
-                : shape instanceof Shape.Fields ? "struct" : shape instanceof Shape.Elements ? "list" : "map";
+        return switch (shape) {
+            case Shape.Primitive simple ->
+                switch (simple) {
+                    case TEXT -> "string";
+                    case BYTES -> "binary";
+                    case INSTANT, LOCAL_TIME -> "timestamp";
+                    default -> lower(shape.toString());
+                };
+            case Shape.Decimal _ -> "decimal";
+            case Shape.Fields _ -> "struct";
+            case Shape.Elements _ -> "list";
+            case Shape.Entries _ -> "map";
+        };
     }
 }

@@ -3,8 +3,10 @@ package io.millrace.feature.iceberg.table.rows;
 import io.millrace.feature.iceberg.parquet.Leaf;
 import io.millrace.feature.iceberg.parquet.ParquetFile;
 import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.iceberg.table.ColumnType.Decimal;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
 import io.millrace.feature.iceberg.table.ColumnType.MapOf;
+import io.millrace.feature.iceberg.table.ColumnType.Plain;
 import io.millrace.feature.iceberg.table.ColumnType.Struct;
 import io.millrace.feature.schemas.type.Cell;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ final class FileCells {
                 leaves.addAll(add(map.key(), present + 1, repetition + 1));
                 leaves.addAll(add(map.value(), present + 1, repetition + 1));
             }
-            default -> leaves.add(file.leaf(column.id()));
+            case Plain _, Decimal _ -> leaves.add(file.leaf(column.id()));
         }
         layouts.put(column.id(), new ColumnLayout(column, missing, present, repetition, List.copyOf(leaves)));
         return leaves;

@@ -4,6 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnType;
+import io.millrace.feature.iceberg.table.ColumnType.Decimal;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
 import io.millrace.feature.iceberg.table.ColumnType.MapOf;
 import io.millrace.feature.iceberg.table.ColumnType.Plain;
@@ -78,14 +79,12 @@ public final class InitialColumns {
     }
 
     private static Column withoutId(Column column) {
-        ColumnType type = column.type();
-        if (type instanceof Struct struct) {
-            type = new Struct(withoutIds(struct.columns()));
-        } else if (type instanceof ListOf list) {
-            type = new ListOf(withoutId(list.element()));
-        } else if (type instanceof MapOf map) {
-            type = new MapOf(withoutId(map.key()), withoutId(map.value()));
-        }
+        ColumnType type = switch (column.type()) {
+            case Struct struct -> new Struct(withoutIds(struct.columns()));
+            case ListOf list -> new ListOf(withoutId(list.element()));
+            case MapOf map -> new MapOf(withoutId(map.key()), withoutId(map.value()));
+            case Plain _, Decimal _ -> column.type();
+        };
         return new Column(0, column.name(), type, column.required(), column.sources());
     }
 }

@@ -153,9 +153,10 @@ final class PayloadTranslator {
     /** The IDs and GUIDs of the schemas that payloads were read with. */
     Set<String> usedSchemas() {
         return used.stream()
-                .map(tag -> tag instanceof SchemaTag.Id byId
-                        ? Integer.toString(byId.id())
-                        : ((SchemaTag.Guid) tag).guid().toString())
+                .map(tag -> switch (tag) {
+                    case SchemaTag.Id(int id) -> Integer.toString(id);
+                    case SchemaTag.Guid named -> named.guid().toString();
+                })
                 .collect(Collectors.toSet());
     }
 

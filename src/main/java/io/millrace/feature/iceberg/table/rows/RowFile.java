@@ -4,8 +4,10 @@ import io.millrace.feature.iceberg.parquet.Leaf;
 import io.millrace.feature.iceberg.parquet.ParquetFile;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnType;
+import io.millrace.feature.iceberg.table.ColumnType.Decimal;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
 import io.millrace.feature.iceberg.table.ColumnType.MapOf;
+import io.millrace.feature.iceberg.table.ColumnType.Plain;
 import io.millrace.feature.iceberg.table.ColumnType.Struct;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
@@ -68,14 +70,12 @@ final class RowFile implements AutoCloseable {
     }
 
     private static Column withoutNames(Column column) {
-        ColumnType type = column.type();
-        if (type instanceof Struct struct) {
-            type = new Struct(withoutNames(struct.columns()));
-        } else if (type instanceof ListOf list) {
-            type = new ListOf(withoutNames(list.element()));
-        } else if (type instanceof MapOf map) {
-            type = new MapOf(withoutNames(map.key()), withoutNames(map.value()));
-        }
+        ColumnType type = switch (column.type()) {
+            case Struct struct -> new Struct(withoutNames(struct.columns()));
+            case ListOf list -> new ListOf(withoutNames(list.element()));
+            case MapOf map -> new MapOf(withoutNames(map.key()), withoutNames(map.value()));
+            case Plain _, Decimal _ -> column.type();
+        };
         return new Column(column.id(), "", type, column.required(), List.of());
     }
 

@@ -75,13 +75,12 @@ final class SchemaEvolution {
     private static int count(List<Column> columns) {
         int count = columns.size();
         for (Column column : columns) {
-            if (column.type() instanceof Struct struct) {
-                count += count(struct.columns());
-            } else if (column.type() instanceof ListOf list) {
-                count += count(List.of(list.element()));
-            } else if (column.type() instanceof MapOf map) {
-                count += count(List.of(map.key(), map.value()));
-            }
+            count += switch (column.type()) {
+                case Struct struct -> count(struct.columns());
+                case ListOf list -> count(List.of(list.element()));
+                case MapOf map -> count(List.of(map.key(), map.value()));
+                case ColumnType.Plain _, ColumnType.Decimal _ -> 0;
+            };
         }
         return count;
     }
@@ -124,28 +123,35 @@ final class SchemaEvolution {
 
     /** Returns the column with its type widened to accept the shape, or null if that is not possible. */
     private @Nullable MappedColumn widen(Column column, Shape shape) {
-        if (shape instanceof Fields fields && column.type() instanceof Struct struct) {
-            SiblingColumns parts = new SiblingColumns(struct.columns());
-            List<ColumnMapping> placements = mapFields(parts, fields);
-            return mapped(column, new Struct(parts.columns()), placements);
-        }
-        if (shape instanceof Elements elements && column.type() instanceof ListOf list) {
-            MappedColumn element = widen(list.element(), elements.element());
-            return element == null ? null : mapped(column, new ListOf(element.column()), List.of(element.mapping()));
-        }
-        if (shape instanceof Entries entries && column.type() instanceof MapOf map) {
-            MappedColumn key = widen(map.key(), entries.key());
-            MappedColumn value = widen(map.value(), entries.value());
-            return key == null || value == null
-                    ? null
-                    : mapped(column, new MapOf(key.column(), value.column()), List.of(key.mapping(), value.mapping()));
-        }
-        if (!(shape instanceof Shape.Primitive || shape instanceof Shape.Decimal)) {
-            return null;
-        }
-        ColumnType type =
-                ColumnTypes.commonType(column.type(), ColumnTypes.of(shape)).orElse(null);
-        return type == null ? null : mapped(column, type, List.of());
+        return switch (shape) {
+            case Fields fields
+            when column.type() instanceof Struct struct -> {
+                SiblingColumns parts = new SiblingColumns(struct.columns());
+                List<ColumnMapping> placements = mapFields(parts, fields);
+                yield mapped(column, new Struct(parts.columns()), placements);
+            }
+            case Elements elements
+            when column.type() instanceof ListOf list -> {
+                MappedColumn element = widen(list.element(), elements.element());
+                yield element == null ? null : mapped(column, new ListOf(element.column()), List.of(element.mapping()));
+            }
+            case Entries entries
+            when column.type() instanceof MapOf map -> {
+                MappedColumn key = widen(map.key(), entries.key());
+                MappedColumn value = widen(map.value(), entries.value());
+                yield key == null || value == null
+                        ? null
+                        : mapped(
+                                column,
+                                new MapOf(key.column(), value.column()),
+                                List.of(key.mapping(), value.mapping()));
+            }
+            case Fields _, Elements _, Entries _ -> null;
+            case Shape.Primitive _, Shape.Decimal _ ->
+                ColumnTypes.commonType(column.type(), ColumnTypes.of(shape))
+                        .map(type -> mapped(column, type, List.of()))
+                        .orElse(null);
+        };
     }
 
     private static MappedColumn mapped(Column column, ColumnType type, List<ColumnMapping> parts) {
@@ -154,23 +160,30 @@ final class SchemaEvolution {
 
     private MappedColumn create(String name, Shape shape, List<String> sources) {
         int id = ++lastColumnId;
-        if (shape instanceof Fields fields) {
-            SiblingColumns parts = new SiblingColumns(List.of());
-            List<ColumnMapping> placements = mapFields(parts, fields);
-            return created(id, name, new Struct(parts.columns()), sources, placements);
-        }
-        if (shape instanceof Elements elements) {
-            MappedColumn element = create("element", elements.element(), List.of("element"));
-            return created(id, name, new ListOf(element.column()), sources, List.of(element.mapping()));
-        }
-        if (shape instanceof Entries entries) {
-            MappedColumn key = create("key", entries.key(), List.of("key"));
-            MappedColumn value = create("value", entries.value(), List.of("value"));
-            Column required = new Column(key.column().id(), "key", key.column().type(), true, List.of("key"));
-            return created(
-                    id, name, new MapOf(required, value.column()), sources, List.of(key.mapping(), value.mapping()));
-        }
-        return created(id, name, ColumnTypes.of(shape), sources, List.of());
+        return switch (shape) {
+            case Fields fields -> {
+                SiblingColumns parts = new SiblingColumns(List.of());
+                List<ColumnMapping> placements = mapFields(parts, fields);
+                yield created(id, name, new Struct(parts.columns()), sources, placements);
+            }
+            case Elements elements -> {
+                MappedColumn element = create("element", elements.element(), List.of("element"));
+                yield created(id, name, new ListOf(element.column()), sources, List.of(element.mapping()));
+            }
+            case Entries entries -> {
+                MappedColumn key = create("key", entries.key(), List.of("key"));
+                MappedColumn value = create("value", entries.value(), List.of("value"));
+                Column required =
+                        new Column(key.column().id(), "key", key.column().type(), true, List.of("key"));
+                yield created(
+                        id,
+                        name,
+                        new MapOf(required, value.column()),
+                        sources,
+                        List.of(key.mapping(), value.mapping()));
+            }
+            case Shape.Primitive _, Shape.Decimal _ -> created(id, name, ColumnTypes.of(shape), sources, List.of());
+        };
     }
 
     private static MappedColumn created(

@@ -13,20 +13,22 @@ final class DefaultTexts {
     private DefaultTexts() {}
 
     static String of(FieldDescriptorProtoOrBuilder field, Value value) throws SchemaMismatchException {
-        if (value instanceof Value.Text text) {
-            return field.getType() == FieldDescriptorProto.Type.TYPE_BYTES ? escaped(text.text()) : text.text();
-        }
-        if (value instanceof Value.Word word) {
-            return switch (field.getType()) {
-                case TYPE_BOOL, TYPE_ENUM -> word.word();
-                case TYPE_FLOAT, TYPE_DOUBLE -> fraction(word.word());
-                case TYPE_STRING, TYPE_BYTES ->
-                    throw new SchemaMismatchException(
-                            "the default value of field " + field.getName() + " must be a quoted string");
-                default -> wholeNumber(field, word.word());
-            };
-        }
-        throw new SchemaMismatchException("the default value of field " + field.getName() + " must be a single value");
+        return switch (value) {
+            case Value.Text text ->
+                field.getType() == FieldDescriptorProto.Type.TYPE_BYTES ? escaped(text.text()) : text.text();
+            case Value.Word word ->
+                switch (field.getType()) {
+                    case TYPE_BOOL, TYPE_ENUM -> word.word();
+                    case TYPE_FLOAT, TYPE_DOUBLE -> fraction(word.word());
+                    case TYPE_STRING, TYPE_BYTES ->
+                        throw new SchemaMismatchException(
+                                "the default value of field " + field.getName() + " must be a quoted string");
+                    default -> wholeNumber(field, word.word());
+                };
+            case Value.Fields _, Value.Elements _ ->
+                throw new SchemaMismatchException(
+                        "the default value of field " + field.getName() + " must be a single value");
+        };
     }
 
     private static String wholeNumber(FieldDescriptorProtoOrBuilder field, String word) throws SchemaMismatchException {

@@ -26,20 +26,17 @@ public final class ProtoValues {
     }
 
     private static String text(Value value) {
-        if (value instanceof Value.Text text) {
-            return "\"" + escaped(text.text(), ESCAPED) + "\"";
-        } else if (value instanceof Value.Word word) {
-            return word.word();
-        } else if (value instanceof Value.Elements elements) {
-            return "[\n"
-                    + lines(elements.values().stream().map(ProtoValues::text).toList()) + "]";
-        }
-        List<Option> fields = ((Value.Fields) value).fields();
-        return "{\n"
-                + lines(fields.stream()
-                        .map(field -> field.name() + ": " + text(field.value()))
-                        .toList())
-                + "}";
+        return switch (value) {
+            case Value.Text text -> "\"" + escaped(text.text(), ESCAPED) + "\"";
+            case Value.Word word -> word.word();
+            case Value.Elements elements ->
+                "[\n" + lines(elements.values().stream().map(ProtoValues::text).toList()) + "]";
+            case Value.Fields(List<Option> fields) ->
+                "{\n"
+                        + lines(fields.stream()
+                                .map(field -> field.name() + ": " + text(field.value()))
+                                .toList()) + "}";
+        };
     }
 
     private static String lines(List<String> values) {
