@@ -354,7 +354,7 @@ public final class HostedPartition {
      * Delivers the result of a {@link TransactionVerifier} request. {@code refusal} is present if the partition is not
      * part of the transaction.
      */
-    public void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
+    void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
         command(writer -> writer.appends().onVerified(verification, refusal));
     }
 

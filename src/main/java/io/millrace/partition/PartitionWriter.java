@@ -67,7 +67,7 @@ final class PartitionWriter implements FlushMember {
         this.deletions = new RecordDeletions(partitionLog, state, assignment, cleanup);
         this.followers = new FollowerTracking(partition, state, assignment, appends);
         this.followerWriter = new FollowerWriter(partitionLog, flushState, health);
-        this.sourceAppends = new SourceAppends(partition, state, followerWriter);
+        this.sourceAppends = new SourceAppends(partition.log(), partition.traffic(), state, followerWriter);
         this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, followerWriter);
         this.publisher = new ProgressPublisher(partition, state, assignment, followerWriter);
         this.roles = new RoleChanges(

@@ -28,9 +28,9 @@ final class SourceAppends {
     /** The source's tombstone watermark when this log was last empty. */
     private long watermarkAtCopyStart;
 
-    SourceAppends(HostedPartition partition, ReplicaState state, FollowerWriter followerWriter) {
-        this.log = partition.log();
-        this.traffic = partition.traffic();
+    SourceAppends(PartitionLog log, Traffic traffic, ReplicaState state, FollowerWriter followerWriter) {
+        this.log = log;
+        this.traffic = traffic;
         this.state = state;
         this.followerWriter = followerWriter;
     }

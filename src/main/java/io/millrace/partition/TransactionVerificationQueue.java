@@ -117,9 +117,10 @@ final class TransactionVerificationQueue {
     private void requestVerification(Producer producer, Queue queue) {
         queue.attempt = ++attempts;
         queue.outdated = false;
+        VerificationRequest request = new VerificationRequest(producer.id(), producer.epoch(), queue.attempt);
         queue.transaction
                 .verifier()
-                .verify(partition, new VerificationRequest(producer.id(), producer.epoch(), queue.attempt));
+                .verify(partition.topicPartition(), request, refusal -> partition.onVerified(request, refusal));
     }
 
     /**

@@ -1,14 +1,19 @@
 package io.millrace.partition;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
 import io.millrace.partition.transaction.VerificationRequest;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Verifies with the transaction coordinator that a partition belongs to a transaction. Implementations must be
  * thread-safe.
  *
- * <p>Called on an owner's thread, so it must not block. Each request eventually gets exactly one result through {@link
- * HostedPartition#onVerified}.
+ * <p>Called on an owner's thread, so it must not block. Each request eventually gets exactly one result, on any
+ * thread: an error if the partition is not part of the transaction.
  */
 public interface TransactionVerifier {
-    void verify(HostedPartition partition, VerificationRequest verification);
+    void verify(
+            TopicPartition partition, VerificationRequest verification, Consumer<Optional<OperationError>> onResult);
 }

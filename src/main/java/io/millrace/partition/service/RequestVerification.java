@@ -2,7 +2,6 @@ package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.HostedPartition;
 import io.millrace.partition.TransactionVerifier;
 import io.millrace.partition.transaction.TransactionCheck;
 import io.millrace.partition.transaction.TransactionVerification;
@@ -12,8 +11,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Verifies the partitions of one produce request with the transaction coordinator. The queries of the partition owners
@@ -28,7 +29,8 @@ final class RequestVerification implements TransactionVerifier {
     private final ConcurrentLinkedQueue<PendingVerification> pending = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    private record PendingVerification(HostedPartition partition, VerificationRequest verification) {}
+    private record PendingVerification(
+            TopicPartition partition, VerificationRequest verification, Consumer<Optional<OperationError>> onResult) {}
 
     private record Producer(long id, short epoch) {}
 
@@ -39,8 +41,9 @@ final class RequestVerification implements TransactionVerifier {
     }
 
     @Override
-    public void verify(HostedPartition partition, VerificationRequest verification) {
-        pending.add(new PendingVerification(partition, verification));
+    public void verify(
+            TopicPartition partition, VerificationRequest verification, Consumer<Optional<OperationError>> onResult) {
+        pending.add(new PendingVerification(partition, verification, onResult));
         if (scheduled.compareAndSet(false, true)) {
             context.runOnContext(ignored -> sendRequests());
         }
@@ -61,9 +64,8 @@ final class RequestVerification implements TransactionVerifier {
     }
 
     private void sendRequests(Producer producer, List<PendingVerification> asked) {
-        List<TopicPartition> partitions = asked.stream()
-                .map(question -> question.partition().topicPartition())
-                .toList();
+        List<TopicPartition> partitions =
+                asked.stream().map(PendingVerification::partition).toList();
         TransactionCheck check = new TransactionCheck(
                 transaction.transactionalId(),
                 producer.id(),
@@ -72,9 +74,7 @@ final class RequestVerification implements TransactionVerifier {
                 transaction.addsPartitions());
         coordinator.check(check).onSuccess(refusals -> {
             for (int i = 0; i < asked.size(); i++) {
-                PendingVerification question = asked.get(i);
-                question.partition()
-                        .onVerified(question.verification(), refusals.get(i).map(this::toProduceError));
+                asked.get(i).onResult().accept(refusals.get(i).map(this::toProduceError));
             }
         });
     }
