@@ -306,6 +306,24 @@ class HttpConsumersTest {
     }
 
     @Test
+    void resetsAndEmptiesMorePartitionsThanItLooksUpAtOnce() {
+        http.createTopic("reset-wide", 250);
+        http.produceNumbers("reset-wide", 0, 20);
+
+        Answer reset = http.post(
+                "/admin/groups/g-wide/reset", "{\"topic\":\"reset-wide\",\"to\":\"timestamp\",\"timestamp\":1}");
+        JsonObject lag = http.get("/admin/groups/g-wide/lag").json();
+        Answer emptied = http.post("/admin/topics/reset-wide/empty", "");
+
+        assertThat(reset.json().getJsonArray("offsets")).as(reset.body()).hasSize(250);
+        assertThat(lag.getInteger("lag")).isEqualTo(20);
+        assertThat(emptied.json().getJsonArray("end_offsets"))
+                .as(emptied.body())
+                .hasSize(250);
+        assertThat(emptied.json().getInteger("records")).isEqualTo(20);
+    }
+
+    @Test
     void givesPositionsToAGroupThatIsNotThereYet() {
         http.createTopic("reset-first", 1);
         http.produceNumbers("reset-first", 0, 3);
