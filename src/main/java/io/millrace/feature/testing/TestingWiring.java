@@ -23,9 +23,9 @@ import io.millrace.feature.testing.http.ResetResource;
 import io.millrace.feature.testing.http.WaitResource;
 import io.millrace.feature.testing.kafka.TestingInterceptor;
 import io.millrace.feature.testing.reset.BrokerReset;
-import io.millrace.feature.testing.reset.ClusterReset;
 import io.millrace.feature.testing.reset.DisposableMarker;
 import io.millrace.feature.testing.reset.ResetGate;
+import io.millrace.feature.testing.service.ClusterReset;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.decoding.PayloadCodec;
@@ -78,6 +78,7 @@ final class TestingWiring implements BrokerFeature {
         Poller poller = new Poller(broker.vertx(), broker.clock());
         BrokerReset local = new BrokerReset(http.services(), poller, Objects.requireNonNull(gate), faults);
         new ResetResource(new ClusterReset(
+                        broker.vertx(),
                         http.services(),
                         calls,
                         local,

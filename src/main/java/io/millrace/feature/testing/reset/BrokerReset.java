@@ -25,13 +25,13 @@ public record BrokerReset(BrokerServices services, Poller poller, ResetGate gate
     private static final long TIMEOUT_MS = 15_000;
 
     /** What a broker coordinates. Immutable. */
-    record Contents(int groups, int transactions) {}
+    public record Contents(int groups, int transactions) {}
 
     /** The client IDs of the members that a reset has removed. Immutable. */
-    record RemovedClients(String resetId, List<String> clientIds) {}
+    public record RemovedClients(String resetId, List<String> clientIds) {}
 
     /** Waits for coordinators that are still loading. */
-    Future<Contents> contents() {
+    public Future<Contents> contents() {
         return poller.until(
                         "the coordinators to load",
                         TIMEOUT_MS,
@@ -40,7 +40,7 @@ public record BrokerReset(BrokerServices services, Poller poller, ResetGate gate
                 .compose(groups -> openTransactions().map(open -> new Contents(groups.size(), open.size())));
     }
 
-    boolean begin(String resetId) {
+    public boolean begin(String resetId) {
         if (!gate.close(resetId)) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
@@ -50,13 +50,13 @@ public record BrokerReset(BrokerServices services, Poller poller, ResetGate gate
         return true;
     }
 
-    boolean end(RemovedClients removed) {
+    public boolean end(RemovedClients removed) {
         gate.open(removed.resetId(), removed.clientIds());
         return true;
     }
 
     /** Completes once all markers are written. A later one would go to the new topic of the same name. */
-    Future<Observation> abortTransactions() {
+    public Future<Observation> abortTransactions() {
         return poller.until(
                 "transactions to end",
                 TIMEOUT_MS,
@@ -74,7 +74,7 @@ public record BrokerReset(BrokerServices services, Poller poller, ResetGate gate
                 : Future.succeededFuture();
     }
 
-    Future<RemovedClients> deleteGroups(String resetId) {
+    public Future<RemovedClients> deleteGroups(String resetId) {
         Set<String> clientIds = ConcurrentHashMap.newKeySet();
         return poller.until(
                         "groups to be deleted",

@@ -1,4 +1,4 @@
-/** Returns a cluster to its initial state while its clients stay connected. */
+/** Each broker's part of a reset, and the reset's request and result. */
 @NullMarked
 package io.millrace.feature.testing.reset;
 

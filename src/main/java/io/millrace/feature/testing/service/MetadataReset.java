@@ -1,4 +1,4 @@
-package io.millrace.feature.testing.reset;
+package io.millrace.feature.testing.service;
 
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
