@@ -36,12 +36,14 @@ core=kill-leader,kill-all,rolling,pause-short,cut-leader-short,cut-controller,cu
 step faults-short '^acknowledged ' "scripts/fault-test --for 14m --only $core --features --slower 10 --slack 2 --share-classes $classes"
 step operator-actions '^acknowledged ' "scripts/fault-test --for 30m --only operator --features --slower 10 --slack 2 --share-classes $classes"
 
-row 'Upgrades from every earlier release under load, and the rollback to 1.0.0-rc1' \
+row 'Upgrades from every earlier release under load, and the rollback to the previous one' \
   '# records acknowledged' 'or more acknowledged records checked'
 for nodes in 1 3; do
-  step "upgrade-$nodes" 'records acknowledged' "scripts/upgrade-test $classes edf5a30a7 $nodes"
+  step "upgrade-$nodes" 'records acknowledged' "scripts/upgrade-test $classes f1a480125 $nodes"
 done
-step upgrade-7161c04f 'records acknowledged' "scripts/upgrade-test $classes 7161c04f 3 rejected kill"
+for old in edf5a30a7 7161c04f; do
+  step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old 3 rejected kill"
+done
 for old in fd2b3629 3ccd9509 51feb6b2 d49f4ab9 c89690e; do
   step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old 3 stop kill"
 done

@@ -46,7 +46,7 @@ public enum ChangeKind {
     /** The registration of a demoted broker. */
     BROKER_DEMOTION(120, "Demotions of brokers"),
     API_TOKEN(121, "API tokens"),
-    /** Coordinators at this level record the outcome of each transaction that a deletion has interrupted. */
+    /** Only read: see {@link SkippedMarkers}. */
     SKIPPED_MARKERS(160, "The outcomes of transactions in deleted topics"),
     /** A purged topic together with its name. */
     PURGED_NAME(161, "Purges of all topics with a name"),
@@ -54,18 +54,16 @@ public enum ChangeKind {
     MIRROR_SOURCE_CONFIGS(162, "The source configs of mirror topics"),
     /** See {@link RestoreState}. */
     RESTORE_STATE(180, "A restore under another name"),
-    /** Has no metadata change. Brokers at this level take part in the instant of a backup. */
-    CLUSTER_BACKUPS(190, "Backups of a cluster"),
     OLD_PASSWORD(250, "An old password that stays valid");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;
 
     /** The highest level that brokers reach without an operator: that of {@link #ROLLBACK_VERSION}. */
-    public static final int LAST_AUTOMATIC = MIRROR_SOURCE_CONFIGS.number;
+    public static final int LAST_AUTOMATIC = OLD_PASSWORD.number;
 
     /** The release that can open the data until an upgrade is finalized. */
-    public static final String ROLLBACK_VERSION = "1.0.0-rc1";
+    public static final String ROLLBACK_VERSION = "1.0.0";
 
     private final int number;
     private final String subject;

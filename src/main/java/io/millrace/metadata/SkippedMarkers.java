@@ -8,15 +8,12 @@ import java.util.Optional;
 
 /**
  * The outcomes that 1.0.0-rc1 recorded for the transactions that ended while a topic was deleted: a producer's first one after each
- * deletion. This version adds only {@link #END}. Immutable.
+ * deletion. They are stored nowhere else, so a restore needs them to keep the committed records. Immutable.
  *
  * @param markers ordered by leader epoch
  */
 public record SkippedMarkers(Map<Writer, List<Marker>> markers) {
     public static final SkippedMarkers NONE = new SkippedMarkers(Map.of());
-
-    /** Closes the list, after which the absence of an outcome proves nothing to 1.0.0-rc1. No producer has this ID. */
-    public static final Marker END = new Marker(new Writer(-1, -1), 0, (short) -1, false);
 
     /** A producer in one partition. */
     public record Writer(int partition, long producerId) {}
@@ -38,10 +35,6 @@ public record SkippedMarkers(Map<Writer, List<Marker>> markers) {
         return markers.getOrDefault(writer, List.of()).stream()
                 .filter(marker -> marker.leaderEpoch() >= firstLeaderEpoch)
                 .findFirst();
-    }
-
-    public boolean isClosed() {
-        return markers.containsKey(END.writer());
     }
 
     SkippedMarkers with(List<Marker> added) {

@@ -16,7 +16,6 @@ import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
 import io.millrace.coordinator.transaction.TransactionSpill;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
-import io.millrace.coordinator.transaction.service.OutcomeListCloser;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
 import io.millrace.coordinator.transaction.service.RoutedTransactionVerification;
@@ -56,7 +55,6 @@ final class TransactionWiring {
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
-    private final OutcomeListCloser outcomeLists;
 
     TransactionWiring(
             BrokerContext broker,
@@ -88,7 +86,6 @@ final class TransactionWiring {
                 new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
-        this.outcomeLists = new OutcomeListCloser(vertx, cluster, cluster);
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds, account.limitBytes());
@@ -96,7 +93,7 @@ final class TransactionWiring {
 
     /** Returns the image listeners, to be registered after partition hosting. */
     List<ImageListener> listeners() {
-        return List.of(outcomeLists, hosting);
+        return List.of(hosting);
     }
 
     /**
@@ -111,7 +108,6 @@ final class TransactionWiring {
     }
 
     Future<Void> stop() {
-        outcomeLists.stop();
         return hosting.stop().eventually(this::closeSpill);
     }
 

@@ -81,6 +81,7 @@ final class UpgradeSuite {
                 case "stop", "kill" -> upgradeAll(newer, plan.equals("kill"));
                 case "rejected" -> {
                     checkRejection(older, newer);
+                    checkOlderBrokerCannotJoin(newer);
                     upgradeAll(newer, false);
                 }
                 default -> throw new IllegalArgumentException("Unknown plan: " + plan);
@@ -137,6 +138,22 @@ final class UpgradeSuite {
         node.setJar(older);
         nodes.start(1);
         nodes.awaitInSync(TOPIC);
+    }
+
+    /** The last broker still has the older version and its data, and exits when it joins the upgraded others. */
+    private void checkOlderBrokerCannotJoin(Path newer) throws Exception {
+        for (int id = 1; id <= count; id++) {
+            nodes.node(id).terminate(PATIENCE);
+        }
+        IntStream.range(1, count).forEach(id -> nodes.node(id).setJar(newer));
+        nodes.start(IntStream.range(1, count).toArray());
+        FatJarNode node = nodes.node(count);
+
+        node.launch();
+
+        assertThat(node.process().awaitExit(PATIENCE)).isEqualTo(1);
+        assertThat(node.process().story()).contains("newer version");
+        System.out.println(node.process().stderr());
     }
 
     /** Kills all brokers, and checks that a majority starts without the others. */

@@ -151,7 +151,7 @@ class RestoredProducerTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
-    void appliesTheTransactionOutcomeThatThePreviousReleaseRecorded(boolean continues, int open) throws IOException {
+    void appliesTheTransactionOutcomeThatAnEarlierVersionRecorded(boolean continues, int open) throws IOException {
         log.append(transactional(3), 3, AppendOrigin.VERIFIED_CLIENT);
         SkippedMarkers.Writer writer = new SkippedMarkers.Writer(0, 7);
         SkippedMarkers committed =

@@ -26,7 +26,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Upgrades from the previous release under load, uses the features, kills the brokers and returns to that release, and then upgrades again
- * and finalizes: {@code scripts/upgrade-test edf5a30a7 NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
+ * and finalizes: {@code scripts/upgrade-test f1a480125 NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
  */
 final class RollbackSuite {
     private static final String TOPIC = "watched";
@@ -89,29 +89,28 @@ final class RollbackSuite {
         ids().forEach(id -> nodes.node(id).setJar(older));
         nodes.start(ids().toArray());
         nodes.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) Math.min(count, 3)));
-        try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS);
-                UnrecordedCommit unrecorded = new UnrecordedCommit(first)) {
+        try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS)) {
             ApplicationSample beforeUpgrade = new ApplicationSample(first, "before");
             String tokenBefore = beforeUpgrade.write();
-            unrecorded.beginAndDeleteTopic();
 
             step("Upgrading");
             replaceAll(newer, false);
             assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION))
                     .isEqualTo(HAS_NEW_FORMATS);
-            unrecorded.commit();
             writeContent();
             new ReleaseCandidateSample(first).write();
+            new ReleaseSample(first).write();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
             String tokenUpgraded = upgraded.write();
 
             step("Killing the brokers and returning to " + ChangeKind.ROLLBACK_VERSION);
             replaceAll(older, true);
             assertThat(command(0, "status")).doesNotContain("finalize");
-            assertThat(command(1, "finalize", "--yes")).contains("Upgrade the brokers first");
+            assertThat(command(HAS_NEW_FORMATS ? 1 : 0, "finalize", "--yes"))
+                    .contains(HAS_NEW_FORMATS ? "Upgrade the brokers first" : "nothing to finalize");
             checkContent();
             new ReleaseCandidateSample(first).check();
-            unrecorded.checkRestoreIsRejected();
+            new ReleaseSample(first).check();
             upgraded.check(tokenUpgraded);
             ApplicationSample rolledBack = new ApplicationSample(first, "back");
             String tokenBack = rolledBack.write();

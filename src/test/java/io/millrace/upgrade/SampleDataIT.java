@@ -241,7 +241,10 @@ class SampleDataIT {
                 return;
             }
             assertThat(status.stdout())
-                    .contains("feature level 162", "return to version 1.0.0-rc1", "cluster finalize");
+                    .contains(
+                            "feature level " + ChangeKind.LAST_AUTOMATIC,
+                            "return to version " + ChangeKind.ROLLBACK_VERSION,
+                            "cluster finalize");
         }
         Await.untilAsserted("the check to find the unfinished upgrade", () -> {
             try (ChildProcess check = InProcessCommand.run("cluster", "check", "--http", node.http())) {

@@ -52,7 +52,7 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
                 throw CommandFailure.failed(String.join(" ", failures));
             }
             int target = level.highestSupported();
-            if (target <= ChangeKind.LAST_AUTOMATIC) {
+            if (target <= ChangeKind.LAST_AUTOMATIC && level.current() < ChangeKind.HIGHEST) {
                 throw CommandFailure.failed(
                         "No broker that responded runs a version after " + ChangeKind.ROLLBACK_VERSION
                                 + ", so there is no upgrade to finalize. Upgrade the brokers first.");

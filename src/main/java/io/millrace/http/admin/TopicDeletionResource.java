@@ -23,7 +23,6 @@ import io.millrace.http.dependents.TopicDependents.TopicDependentList;
 import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.SoftDeletedTopic;
@@ -196,11 +195,10 @@ public record TopicDeletionResource(
 
     private Future<List<TopicDependent>> dependentsOf(
             TopicRegistration topic, boolean restorable, CallerPermissions caller) {
-        boolean keepsViews = restorable && cluster.supports(ChangeKind.RESTORE_STATE);
         return dependents
                 .of(List.of(topic), caller)
                 .map(found -> found.stream()
-                        .map(one -> keepsViews && one.kind() == TopicDependent.Kind.VIEW
+                        .map(one -> restorable && one.kind() == TopicDependent.Kind.VIEW
                                 ? one.withEffect("It will also be deleted, and is restored with the topic.")
                                 : one)
                         .toList());

@@ -160,7 +160,7 @@ public final class AlertResource {
     }
 
     private static String checkName(String name) {
-        String current = FormerAlertNames.current(name);
+        String current = MutedAlerts.currentName(name);
         if (!current.equals(name)) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE, "There is no alert '" + name + "'. Use '" + current + "'.");

@@ -19,7 +19,7 @@ final class Alerts {
     /** The severity of a configured state that nevertheless deserves attention. */
     static final String NOTICE = "notice";
 
-    /** Brokers exchange this field with those of 1.0.0-rc1. The API calls it {@code pending}. */
+    /** The name of this field between brokers. The API calls it {@code pending}. */
     private static final String PENDING = "young";
 
     private static final String STALE = "stale";
@@ -93,10 +93,9 @@ final class Alerts {
         return alert.getString("alert");
     }
 
-    /** Returns a copy of an alert that any broker has reported, with its current name in both fields of the API. */
+    /** Returns a copy of an alert with its name in both fields of the API. */
     static JsonObject named(JsonObject alert) {
-        String name = FormerAlertNames.current(kind(alert));
-        return alert.copy().put("alert", name).put("name", name);
+        return alert.copy().put("name", kind(alert));
     }
 
     /** Returns whether the alert is about its broker. Other alerts only name the broker that currently reports them. */

@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,26 @@ import java.util.Optional;
  */
 record MutedAlerts(List<Mute> mutes) {
     static final String KEY = "alert.muted";
+
+    /** The current names for those that versions before 1.0.0 stored. */
+    private static final Map<String, String> RENAMED = Map.ofEntries(
+            Map.entry("damaged_records", "corrupt_records"),
+            Map.entry("disk_refuses_producers", "disk_rejects_producers"),
+            Map.entry("disk_slows_producers", "disk_throttles_producers"),
+            Map.entry("issuer_trouble", "identity_provider_error"),
+            Map.entry("leaderless", "offline_partitions"),
+            Map.entry("mirror_behind", "mirror_lag"),
+            Map.entry("mirror_overtaken", "mirror_retention_risk"),
+            Map.entry("no-owner", "unassigned_partitions"),
+            Map.entry("node_silent", "broker_unresponsive"),
+            Map.entry("node_unwell", "broker_unhealthy"),
+            Map.entry("remote_backups_held_up", "remote_backups_stalled"),
+            Map.entry("remote_copies_held_up", "remote_uploads_stalled"),
+            Map.entry("remote_reads_held_up", "remote_reads_stalled"),
+            Map.entry("remote_store_away", "remote_store_unavailable"),
+            Map.entry("standstill", "group_stalled"),
+            Map.entry("table_behind", "table_lag"),
+            Map.entry("too_few_in_sync", "under_min_isr"));
 
     MutedAlerts {
         mutes = List.copyOf(mutes);
@@ -30,7 +51,7 @@ record MutedAlerts(List<Mute> mutes) {
 
         /** Returns whether this entry is for the alert. An earlier version may have stored it under a former name. */
         boolean isFor(String name) {
-            return FormerAlertNames.current(kind).equals(name);
+            return currentName(kind).equals(name);
         }
 
         /** Any alert that is not about a group can also be muted for a broker that reports it. */
@@ -65,6 +86,10 @@ record MutedAlerts(List<Mute> mutes) {
         }
     }
 
+    static String currentName(String stored) {
+        return RENAMED.getOrDefault(stored, stored);
+    }
+
     static MutedAlerts of(List<String> setting) {
         List<Mute> mutes = new ArrayList<>();
         setting.forEach(text -> Mute.parse(text).ifPresent(mutes::add));
@@ -76,9 +101,7 @@ record MutedAlerts(List<Mute> mutes) {
         return mutes.stream()
                 .filter(mute -> !mute.isExpired(nowMs))
                 .map(mute -> new MuteInForce(
-                        FormerAlertNames.current(mute.kind()),
-                        mute.subject(),
-                        mute.untilMs().orElse(null)))
+                        currentName(mute.kind()), mute.subject(), mute.untilMs().orElse(null)))
                 .toList();
     }
 

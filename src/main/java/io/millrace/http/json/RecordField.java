@@ -1,13 +1,11 @@
 package io.millrace.http.json;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import io.vertx.core.json.JsonObject;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -64,14 +62,6 @@ record RecordField(String name, JsonShape shape, boolean omittable, AnnotatedMem
 
     <A extends Annotation> Optional<A> annotation(Class<A> type) {
         return Optional.ofNullable(accessor.getAnnotation(type));
-    }
-
-    /** Returns the name under which an object has this field. The previous release may send an alias. */
-    String nameIn(JsonObject object) {
-        return annotation(JsonAlias.class)
-                .map(alias -> alias.value()[0])
-                .filter(alias -> object.containsKey(alias) && !object.containsKey(name))
-                .orElse(name);
     }
 
     boolean isRequiredInRequests() {

@@ -29,7 +29,7 @@ public final class RequestValidator {
     /** Returns the names in an object that are not fields of the record. */
     public static Set<String> unknownFields(JsonObject object, Class<?> type) {
         Set<String> unknown = new LinkedHashSet<>(object.fieldNames());
-        RecordField.of(type).forEach(field -> unknown.remove(field.nameIn(object)));
+        RecordField.of(type).forEach(field -> unknown.remove(field.name()));
         return unknown;
     }
 
@@ -37,7 +37,7 @@ public final class RequestValidator {
         List<RecordField> fields = RecordField.of(type);
         Set<String> unknown = unknownFields(object, type);
         for (RecordField field : fields) {
-            String name = field.nameIn(object);
+            String name = field.name();
             Object value = object.getValue(name);
             if (value != null) {
                 checkValue(value, field.shape(), field, name, where);

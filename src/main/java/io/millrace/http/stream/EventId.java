@@ -3,8 +3,6 @@ package io.millrace.http.stream;
 import io.millrace.common.TopicId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.metadata.ChangeKind;
-import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +39,12 @@ public record EventId(TopicId topicId, EventPositions positions) {
         return checkpoints.resolve(topicId, positions);
     }
 
-    /** Returns the ID for a route outside the application API, where brokers of 1.0.0-rc1 would reject a topic ID. */
-    public String text(ClusterView cluster) {
-        return cluster.featureLevel() > ChangeKind.LAST_AUTOMATIC ? text() : positions.text();
+    /** Returns the part of an ID before its positions. */
+    static String prefix(TopicId topicId) {
+        return topicId + ".";
     }
 
     public String text() {
-        return topicId + "." + positions.text();
+        return prefix(topicId) + positions.text();
     }
 }

@@ -1,12 +1,10 @@
 package io.millrace.http.stream;
 
-import io.millrace.common.TopicId;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.json.ApiJson;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordWriter;
-import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.FetchIsolation;
 import io.vertx.core.Future;
 import java.util.List;
@@ -15,9 +13,6 @@ import java.util.List;
 sealed interface StreamFormat {
     /** Returns a record's JSON. The future is complete unless a schema must be fetched. */
     Future<byte[]> write(OutgoingRecord record);
-
-    /** Returns the part of an event ID before its positions. */
-    String eventIdPrefix(TopicId topicId);
 
     FetchIsolation isolation();
 
@@ -30,7 +25,7 @@ sealed interface StreamFormat {
     }
 
     /** The format of the REST proxies. */
-    record Proxy(RecordFormatConverter converter, RecordWriter writer, FetchIsolation isolation, ClusterView cluster)
+    record Proxy(RecordFormatConverter converter, RecordWriter writer, FetchIsolation isolation)
             implements StreamFormat {
         @Override
         public boolean escapesNul() {
@@ -45,11 +40,6 @@ sealed interface StreamFormat {
         }
 
         @Override
-        public String eventIdPrefix(TopicId topicId) {
-            return new EventId(topicId, EventPositions.NONE).text(cluster);
-        }
-
-        @Override
         public boolean hasNotices() {
             return false;
         }
@@ -60,11 +50,6 @@ sealed interface StreamFormat {
         @Override
         public Future<byte[]> write(OutgoingRecord record) {
             return writer.fetchSchemas(List.of(record)).map(fetched -> ApiJson.bytes(writer.convert(record)));
-        }
-
-        @Override
-        public String eventIdPrefix(TopicId topicId) {
-            return new EventId(topicId, EventPositions.NONE).text();
         }
 
         @Override

@@ -107,7 +107,7 @@ final class StreamReader {
         }
         return positions.forEventId().map(current -> {
             if (!closed) {
-                sink.notice(current.textAfter(format.eventIdPrefix(topic.id())), name, message);
+                sink.notice(current.textAfter(EventId.prefix(topic.id())), name, message);
             }
             return null;
         });
@@ -312,7 +312,7 @@ final class StreamReader {
             boolean idle = events.isEmpty() && !errors.isEmpty();
             // The stream fails only in a later read, which has nothing else to send.
             Future<?> cleared = events.isEmpty() ? obstacle : obstacle.otherwiseEmpty();
-            String idPrefix = format.eventIdPrefix(topic.id());
+            String idPrefix = EventId.prefix(topic.id());
             return AsyncLoop.forEach(events, event -> write(event, idPrefix))
                     .andThen(done -> events.clear())
                     .compose(done -> flush())

@@ -72,8 +72,7 @@ public final class TopicStreamResource {
         StreamFormat format = new StreamFormat.Proxy(
                 new RecordFormatConverter(codec.visibleTo(StreamRoute.permissions(context)), embedded),
                 new RecordWriter(embedded),
-                ReadOptionsParser.isolation(query),
-                connections.consume().cluster());
+                ReadOptionsParser.isolation(query));
         Optional<EventId> last = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .filter(id -> !id.isEmpty())
                 .map(id -> EventId.parse(id, topic.id())

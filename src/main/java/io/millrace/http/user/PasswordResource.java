@@ -5,7 +5,6 @@ import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
 import io.millrace.common.text.Durations;
 import io.millrace.http.ApiRequest;
@@ -22,9 +21,7 @@ import io.millrace.http.user.PasswordJson.NewPassword;
 import io.millrace.http.user.PasswordJson.PasswordClient;
 import io.millrace.http.user.PasswordJson.PasswordClients;
 import io.millrace.http.user.PasswordJson.PasswordPlan;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.PasswordChange;
@@ -132,9 +129,6 @@ public final class PasswordResource {
                         ProblemCode.UNPROCESSABLE,
                         "The old password can stay valid for a positive duration of at most " + MAX_KEEP_OLD.toDays()
                                 + " days, such as " + Durations.EXAMPLES + ". Omit the duration to end it at once."));
-        if (!cluster.supports(ChangeKind.OLD_PASSWORD)) {
-            Problems.valueOf(new Outcome.Refused<>(FeatureLevelDecisions.notFinalizedError(ChangeKind.OLD_PASSWORD)));
-        }
         return OptionalLong.of(clock.nowMs() + keep.toMillis());
     }
 

@@ -42,7 +42,8 @@ public final class FeatureLevelDecisions {
         return older.isEmpty()
                 ? new Decision<>(List.of(new FeatureLevelRaised(ChangeKind.LAST_AUTOMATIC)), Outcome.done(true))
                 : reject(nodes(older) + " running a version before " + ChangeKind.ROLLBACK_VERSION
-                        + ", which cannot be in a cluster with this version. To upgrade, stop all brokers, and then start"
+                        + ", which cannot be in a cluster with this version. Upgrade the cluster to "
+                        + ChangeKind.ROLLBACK_VERSION + " first, or stop all brokers and then start"
                         + " them with this version. Until then, you can start this broker with its earlier version.");
     }
 

@@ -4,7 +4,6 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
@@ -81,13 +80,6 @@ record RestoreDecisions(TopicNameIndex names) {
         List<MetadataChange> changes = new ArrayList<>(plan.copyDenials(state.image(), oldName));
         changes.addAll(List.of(
                 new DeletedTopicForgotten(id), new TopicCreated(topic), new TopicSoftDeleted(id, Optional.empty())));
-        if (!state.isSupported(ChangeKind.RESTORE_STATE)) {
-            return renamed
-                    ? new Decision<>(
-                            List.of(),
-                            new Outcome.Refused<>(FeatureLevelDecisions.notFinalizedError(ChangeKind.RESTORE_STATE)))
-                    : new Decision<>(changes, Outcome.done(plan));
-        }
         RestoreState before = state.image().deletions().states().of(id);
         changes.add(new RestoreStateChanged(
                 id,

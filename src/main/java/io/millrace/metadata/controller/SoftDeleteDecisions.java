@@ -5,7 +5,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -74,7 +73,7 @@ public final class SoftDeleteDecisions {
                         ? SoftDeletedTopic.remoteOnly(topic, 0)
                         : new SoftDeletedTopic(topic, 0, true, image.version() + 1));
         Collection<ViewRegistration> views = image.views().of(topic.id());
-        return views.isEmpty() || !state.isSupported(ChangeKind.RESTORE_STATE)
+        return views.isEmpty()
                 ? List.of(kept)
                 : List.of(
                         kept,

@@ -123,7 +123,7 @@ final class FeatureChangeCodec {
         ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
-            case FIRST, REPLICA_SAFETY, CLUSTER_BACKUPS, BROKER_DEMOTION, QUORUM_OBSERVER ->
+            case FIRST, REPLICA_SAFETY, BROKER_DEMOTION, QUORUM_OBSERVER ->
                 throw new IOException("unexpected metadata record type " + number);
             case KAFKA_IMPORT ->
                 new KafkaImported(

@@ -47,8 +47,8 @@ public final class OfflineRepairs implements LogDirRepairs {
                         "Unless another of its directories has the metadata log, the broker of " + scan.path()
                                 + " will start with new metadata.",
                         "Topic configs, users, ACLs, quotas and the index of tiered storage are lost. No log is deleted.",
-                        "The new metadata is finalized as in a new installation, so you cannot return to version "
-                                + ChangeKind.ROLLBACK_VERSION + ".",
+                        "The new metadata is finalized as in a new installation, so only versions that support feature level "
+                                + ChangeKind.HIGHEST + " can open it.",
                         "A standalone broker imports its logs as topics that retain all records. Partitions whose logs are lost start empty.",
                         "A cluster bootstraps without topics, once this command has run for each of its brokers that has data."),
                 scan::acceptMetadataLoss);

@@ -162,25 +162,6 @@ class HttpDeadLettersTest {
     }
 
     @Test
-    void servesTheCommandsOfThePreviousRelease() throws Exception {
-        reject("previous", 3);
-        String dlq = "/admin/dead-letters/dlq.previous";
-        String first = "[{\"partition\":0,\"offset\":0}]";
-
-        assertThat(http.get(dlq + "/letters").json().getJsonArray("letters"))
-                .hasSize(3)
-                .isEqualTo(http.get(dlq + "/records").json().getJsonArray("records"));
-        assertThat(http.post(dlq + "/discard", "{\"records\":" + first + ",\"letters\":" + first + "}")
-                        .status())
-                .isEqualTo(400);
-        for (String action : List.of("/redrive?dry_run=true", "/discard")) {
-            assertThat(post(dlq + action, "{\"letters\":" + first + "}").json().getMap())
-                    .containsEntry("records", 1)
-                    .doesNotContainKey("letters");
-        }
-    }
-
-    @Test
     void copiesIntoARecreatedTopicOnlyOnRequest() throws Exception {
         reject("recreated", 1);
         try (Admin admin = Clients.admin(node.bootstrap());

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FeatureLevelDecisionsTest {
-    private static final int OLDER = 122;
+    private static final int OLDER = 162;
     private static final int THIS = ChangeKind.LAST_AUTOMATIC;
     private static final int NEWEST = ChangeKind.HIGHEST;
 
@@ -24,14 +24,24 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void aStartingBrokerRaisesTheLevelToThatOfThePreviousReleaseWhileOthersAreDown() {
-        for (int level : List.of(0, 55, OLDER)) {
+        for (int level : List.of(0, 55, 122, OLDER)) {
             ClusterState old = three.apply(List.of(new FeatureLevelRaised(level)));
 
             Decision<Outcome<Boolean>> start =
                     FeatureLevelDecisions.atClusterStart(old, Map.of(1, NEWEST + 1, 2, NEWEST + 1));
 
-            assertThat(start.changes()).containsExactly(new FeatureLevelRaised(162));
+            assertThat(start.changes()).containsExactly(new FeatureLevelRaised(250));
         }
+    }
+
+    @Test
+    void anUnfinalizedClusterOfThePreviousReleaseGetsALevelThatItsBrokersSupport() {
+        ClusterState unfinalized = three.apply(List.of(new FeatureLevelRaised(OLDER)));
+
+        Decision<Outcome<Boolean>> start =
+                FeatureLevelDecisions.atClusterStart(unfinalized, Map.of(1, NEWEST, 2, THIS, 3, THIS));
+
+        assertThat(start.changes()).containsExactly(new FeatureLevelRaised(THIS));
     }
 
     @Test
@@ -42,7 +52,8 @@ class FeatureLevelDecisionsTest {
                 FeatureLevelDecisions.atClusterStart(old, Map.of(1, NEWEST, 2, THIS, 4, OLDER));
 
         assertThat(start.changes()).isEmpty();
-        assertThat(start.reply().error().message()).contains("Broker 4 is", "stop all brokers");
+        assertThat(start.reply().error().message())
+                .contains("Broker 4 is", "Upgrade the cluster to 1.0.0 first", "stop all brokers");
     }
 
     @Test
@@ -108,7 +119,7 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void promisesTheWayBackOnlyAtALevelThatThePreviousReleaseOpens() {
-        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS, NEWEST)).contains("return to version 1.0.0-rc1");
+        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS, NEWEST)).contains("return to version 1.0.0.");
         assertThat(FeatureLevelDecisions.describeUnfinalized(THIS + 1, THIS + 2))
                 .contains("cluster finalize")
                 .doesNotContain("return to version");

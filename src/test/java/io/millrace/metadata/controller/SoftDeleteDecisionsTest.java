@@ -8,7 +8,6 @@ import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -61,8 +60,6 @@ class SoftDeleteDecisionsTest {
         return STATE.apply(changes);
     }
 
-    private static final ClusterState FINALIZED =
-            STATE.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST)));
     private static final MetadataChange VIEW = new MetadataChange.ViewChanged(
             new ViewRegistration(new TopicId(7, 7), "v", ID, Map.of(ViewRegistration.OF, "t")));
 
@@ -99,7 +96,6 @@ class SoftDeleteDecisionsTest {
         TopicId again = new TopicId(2, 2);
         ClusterState both = deleted()
                 .apply(List.of(
-                        new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST),
                         new DeletedTopicCleared(ID, 1),
                         new TopicCreated(new TopicRegistration(
                                 again,
@@ -181,22 +177,8 @@ class SoftDeleteDecisionsTest {
     }
 
     @Test
-    void beforeAnUpgradeIsFinalizedOnlyARestoreUnderAnotherNameIsRejected() {
-        ClusterState unfinalized =
-                STATE.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.LAST_AUTOMATIC), VIEW));
-        ClusterState kept = delete(unfinalized, "t");
-
-        ClusterState restored = kept.apply(restore(kept, "t").changes());
-
-        assertThat(restored.image().topic(ID)).isPresent();
-        assertThat(restored.toChanges()).noneMatch(change -> change.kind().requiresFinalization());
-        assertThat(restore(kept, "t2").changes()).isEmpty();
-        assertThat(restore(kept, "t2").reply().error().message()).contains("millrace cluster finalize");
-    }
-
-    @Test
     void everyNewNameHasANewPublicIdAndEarlierOnesFindNothing() {
-        ClusterState kept = delete(FINALIZED, "t");
+        ClusterState kept = delete(STATE, "t");
         ClusterState renamed = ClusterState.empty(1)
                 .apply(kept.apply(restore(kept, "t2").changes()).toChanges());
         TopicId second = renamed.image().publicId(ID);
@@ -218,7 +200,7 @@ class SoftDeleteDecisionsTest {
     @Test
     void viewsFollowTheirTopicUnlessTheirNamesAreInUse() {
         ClusterState kept = ClusterState.empty(1)
-                .apply(delete(FINALIZED.apply(List.of(VIEW)), "t").toChanges());
+                .apply(delete(STATE.apply(List.of(VIEW)), "t").toChanges());
 
         ClusterImage renamed = kept.apply(restore(kept, "t2").changes()).image();
 
@@ -276,8 +258,8 @@ class SoftDeleteDecisionsTest {
     @ParameterizedTest
     @CsvSource({"t, false", "t-before, false", "copy, false", "other, true"})
     void theNewNameGetsTheDenyAclsThatItLacks(String newName, boolean copies) {
-        ClusterState kept = delete(FINALIZED, "t")
-                .apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
+        ClusterState kept =
+                delete(STATE, "t").apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
 
         Decision<Outcome<TopicRestorePlan>> restored = restore(kept, newName);
 
@@ -291,7 +273,7 @@ class SoftDeleteDecisionsTest {
 
     @Test
     void theNewNameKeepsItsOwnAclsAndGetsThoseOfTheMaskedView() {
-        ClusterState kept = delete(FINALIZED, "t")
+        ClusterState kept = delete(STATE, "t")
                 .apply(List.of(
                         deny("t", false, Operation.READ),
                         deny("masked:t", false, Operation.READ),

@@ -9,7 +9,6 @@ import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.common.MemberTable;
 import io.millrace.coordinator.group.common.PollTimeoutDetector;
@@ -271,13 +270,6 @@ public final class ConsumerGroup implements Group {
         boolean unfenced = commit.generationId() < 0 && members.isEmpty();
         if (unfenced || (stranger && commit.transaction().isPresent())) {
             return Optional.empty(); // Old versions of TxnOffsetCommit carry no member ID.
-        }
-        // Only the streams of a 1.0.0-rc1 broker commit as members.
-        if (member(commit.memberId())
-                        .filter(member -> member.spec().client().isStream(member.memberId()))
-                        .isPresent()
-                && hasKafkaMembers()) {
-            return Optional.of(GroupErrors.notForStreams(groupId));
         }
         boolean needsEpochs = member(commit.memberId())
                 .map(member -> member.spec().classic().isEmpty())

@@ -15,7 +15,6 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
@@ -55,12 +54,6 @@ final class BackupCoordinator {
     /** Fails with a {@link RequestRejectedException}. */
     Future<Assembly.Backup> begin(boolean withSecrets, Set<String> corrupt) {
         boolean standalone = broker.config().cluster().isStandalone();
-        if (!standalone && !context.controller().supports(ChangeKind.CLUSTER_BACKUPS)) {
-            throw new RequestRejectedException(
-                    ProblemCode.ILLEGAL_STATE,
-                    FeatureLevelDecisions.notFinalizedError(ChangeKind.CLUSTER_BACKUPS)
-                            .message());
-        }
         String id = local.newId();
         return confirmedImage().compose(before -> {
             Set<Integer> needed = new HashSet<>(Set.of(broker.nodeId()));

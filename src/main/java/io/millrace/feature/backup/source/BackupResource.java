@@ -16,7 +16,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.json.Doc;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
@@ -186,7 +185,7 @@ public final class BackupResource {
     }
 
     private void remind() {
-        if (broker.config().cluster().isStandalone() || !context.controller().supports(ChangeKind.CLUSTER_BACKUPS)) {
+        if (broker.config().cluster().isStandalone()) {
             return;
         }
         local.coordinated()

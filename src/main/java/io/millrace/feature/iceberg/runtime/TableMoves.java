@@ -10,12 +10,10 @@ import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TableEvent;
 import io.millrace.feature.iceberg.coordinator.TableEventCodec;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -49,10 +47,6 @@ public record TableMoves(ClusterView cluster, TableShards shards, PeerCalls peer
 
     /** Moves a table that this broker coordinates. After an error, it still has its old name. */
     Future<Outcome<Boolean>> move(TopicTable table, String newName) {
-        if (!cluster.supports(ChangeKind.RESTORE_STATE)) {
-            return Future.succeededFuture(
-                    new Outcome.Refused<>(FeatureLevelDecisions.notFinalizedError(ChangeKind.RESTORE_STATE)));
-        }
         Outcome<Integer> coordinator = shards.leader(newName)
                 .map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(Reason.NOT_COORDINATOR, "Table " + newName + " has no coordinator."));

@@ -23,11 +23,8 @@ record SharePage(long fromOffset, ShareState state) {
     private static final ShareEventCodec CODEC = new ShareEventCodec();
 
     static Future<Outcome<SharePage>> read(ShareStateStore states, ShareKey key, long fromOffset) {
-        // Most partitions have one page, which a coordinator of 1.0.0-rc1 can also return.
-        ShareCommand read = fromOffset == 0
-                ? new ShareCommand.Read(key, ShareCommand.ANY_EPOCH)
-                : new ShareCommand.ReadPage(key, fromOffset);
-        return states.send(read).map(outcome -> outcome.map(state -> new SharePage(fromOffset, state)));
+        return states.send(new ShareCommand.ReadPage(key, fromOffset))
+                .map(outcome -> outcome.map(state -> new SharePage(fromOffset, state)));
     }
 
     ByteBuffer encode(ShareKey key) {

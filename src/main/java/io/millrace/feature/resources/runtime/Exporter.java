@@ -119,7 +119,6 @@ public final class Exporter {
                         .ifPresent(queue -> queues.put(name, queue)));
     }
 
-    /** Without queues the section is omitted, so that the previous release can still read the file. */
     private void queues() {
         if (!queues.isEmpty()) {
             section("queues", queues.values(), queue -> item(2, queue.lines()));

@@ -46,14 +46,9 @@ final class RegistryLeader {
      */
     ApiHandler onLeader(String name, boolean repeatable, ApiHandler handler) {
         forwarded.register(name, handler);
-        String dryRunName = name + "-dry-run"; // Brokers of 1.0.0-rc1 send this name.
-        forwarded.register(dryRunName, handler);
-        return request -> {
-            String handlerName = request.dryRun() ? dryRunName : name;
-            return write(
-                    repeatable || request.dryRun(),
-                    leader -> forwarded.onNode(leader, handlerName, request, ATTEMPT_TIMEOUT_MS));
-        };
+        forwarded.register(name + "-dry-run", handler); // Brokers of 1.0.0 send this name.
+        return request -> write(
+                repeatable || request.dryRun(), leader -> forwarded.onNode(leader, name, request, ATTEMPT_TIMEOUT_MS));
     }
 
     /**

@@ -247,9 +247,7 @@ final class Search {
         return positions
                 .forEventId()
                 .map(current -> SearchPosition.eventId(
-                        request.order(),
-                        matches,
-                        new EventId(request.topic().id(), current).text(dependencies.cluster())));
+                        request.order(), matches, new EventId(request.topic().id(), current).text()));
     }
 
     /** Runs a round of slices: one slice while clients are writing, and otherwise one of each read, in parallel. */

@@ -3,7 +3,6 @@ package io.millrace.metadata.controller.security;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.OldPasswordKept;
@@ -11,7 +10,6 @@ import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.controller.Decision;
-import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.security.login.PasswordChange;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
@@ -66,10 +64,6 @@ public final class UserDecisions {
     /** Changes a password, unless the user's credentials are no longer those that the change was derived from. */
     public static Decision<Outcome<Boolean>> changePassword(
             ClusterState state, PasswordChange change, RandomGenerator random) {
-        if (change.old().isPresent() && !state.isSupported(ChangeKind.OLD_PASSWORD)) {
-            return new Decision<>(
-                    List.of(), new Outcome.Refused<>(FeatureLevelDecisions.notFinalizedError(ChangeKind.OLD_PASSWORD)));
-        }
         Users users = state.image().security().users();
         List<ScramCredential> current = users.of(change.user());
         if (current.isEmpty() || !(current.equals(change.replaced()) || current.equals(change.credentials()))) {

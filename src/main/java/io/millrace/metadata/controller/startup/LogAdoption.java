@@ -1,7 +1,6 @@
 package io.millrace.metadata.controller.startup;
 
 import io.millrace.common.TopicId;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.DeletionImage;
@@ -102,9 +101,7 @@ public final class LogAdoption {
             }
             if (change instanceof TopicCreated created) {
                 changes.addAll(DeletionImage.restoreOf(predecessorOf(created.topic())));
-                if (state.isSupported(ChangeKind.RESTORE_STATE)) {
-                    changes.add(withoutProducerState(created.topic(), recovered));
-                }
+                changes.add(withoutProducerState(created.topic(), recovered));
             }
         }
         return new Decision<>(changes, adoption.reply());

@@ -10,7 +10,6 @@ import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,19 +28,6 @@ class ShareStateMessagesTest {
 
         assertThat(kind.decodeRequest(kind.encodeRequest(WRITE))).isEqualTo(WRITE);
         assertThat(kind.decodeResponse(kind.encodeResponse(Outcome.done(STATE))))
-                .isEqualTo(Outcome.done(STATE));
-    }
-
-    /** The previous release neither sends nor reads the last field. */
-    @Test
-    void readsMessagesWithoutTheCompactedOffset() throws IOException {
-        var kind = ShareStateMessages.COMMAND;
-        Buffer request = kind.encodeRequest(WRITE);
-        Buffer response = kind.encodeResponse(Outcome.done(STATE));
-
-        assertThat(kind.decodeRequest(request.getBuffer(0, request.length() - 1)))
-                .isEqualTo(WRITE);
-        assertThat(kind.decodeResponse(response.getBuffer(0, response.length() - 1)))
                 .isEqualTo(Outcome.done(STATE));
     }
 }

@@ -19,13 +19,11 @@ import io.millrace.filter.RecordFilter;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.AsyncLoop;
 import io.millrace.http.PlanId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
@@ -39,7 +37,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /**
  * Redrives or discards DLQ records: {@code POST /admin/dead-letters/{topic}/redrive} and {@code …/discard}. With {@code
@@ -47,20 +44,6 @@ import java.util.stream.IntStream;
  * as a task. Thread-safe because all work runs on the tasks' context.
  */
 final class DeadLetterResource {
-    private static final String REDRIVE = "letter-redrive";
-
-    /** Another broker serves this call with the handler of the redrive route. */
-    private static final BrokerCall<ChosenRedrive, RedriveResult> REDRIVE_CHOSEN = BrokerCall.of(
-                    REDRIVE, ChosenRedrive.class, RedriveResult.class)
-            .inPath("topic")
-            .asBody("selection");
-
-    /** It has its own name, so that a broker that would append copies rejects it. */
-    private static final BrokerCall<ChosenRedrive, RedriveResult> REDRIVE_IN_PLACE =
-            BrokerCall.of("letter-redrive-in-place", ChosenRedrive.class, RedriveResult.class);
-
-    private record ChosenRedrive(String topic, DlqSelection selection) {}
-
     private static final int TIMEOUT_MS = 60_000;
     private static final int DEFAULT_RATE = 100;
     private static final int MAX_LISTED_FAILURES = 10;
@@ -80,7 +63,6 @@ final class DeadLetterResource {
     private final DeadLetterScanRequests scans;
     private final ForwardedRequests forwarded;
     private final CoordinatorLookup coordinators;
-    private final ApiHandler redrive;
 
     DeadLetterResource(
             Vertx vertx,
@@ -101,12 +83,11 @@ final class DeadLetterResource {
         this.scans = scans;
         this.forwarded = forwarded;
         this.coordinators = coordinators;
-        this.redrive = owned(REDRIVE, request -> scans.run(request, caller -> redrive(request, caller)));
     }
 
     void addTo(RouteTable.Builder routes) {
         String topic = "/admin/dead-letters/{topic}";
-        forwarded.register(REDRIVE_IN_PLACE, (chosen, caller) -> redriveChosen(chosen, false));
+        ApiHandler redrive = owned("letter-redrive", request -> scans.run(request, caller -> redrive(request, caller)));
         ApiHandler onDisconnect = owned("letters-left", scans::onDisconnect);
         ApiHandler status = owned("letter-redrive-state", request -> statusReply(tasks.latest(topicOf(request))));
         ApiHandler cancel = owned("letter-redrive-cancel", request -> statusReply(tasks.cancel(topicOf(request))));
@@ -141,49 +122,6 @@ final class DeadLetterResource {
                         DlqSelection.class,
                         DiscardResult.class,
                         (request, body) -> scans.run(request, caller -> discard(request, body, caller)));
-    }
-
-    /**
-     * Redrives records for a caller that has checked the permissions. Those that cannot be redriven are reported as failures.
-     *
-     * @param mayCopy whether the caller may write to the records' source topic
-     */
-    Future<RedriveResult> redriveOnOwner(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
-        List<RedriveResult> results = new ArrayList<>();
-        List<List<DlqOffset>> parts = IntStream.iterate(
-                        0, from -> from < records.size(), from -> from + DeadLetterSelection.MAX_CHOSEN)
-                .mapToObj(
-                        from -> records.subList(from, Math.min(records.size(), from + DeadLetterSelection.MAX_CHOSEN)))
-                .toList();
-        return AsyncLoop.forEach(
-                        parts, part -> redrivePart(topic, part, mayCopy).map(results::add))
-                .map(done -> new RedriveResult(
-                        false,
-                        results.stream().mapToLong(RedriveResult::redriven).sum(),
-                        results.stream()
-                                .flatMap(result -> result.failures().stream())
-                                .toList()));
-    }
-
-    private Future<RedriveResult> redriveChosen(ChosenRedrive chosen, boolean mayCopy) {
-        return tasks.onOwner(() -> scans.reserve(() -> redriveNow(
-                topics.find(chosen.topic()),
-                DeadLetterSelection.of(chosen.selection()),
-                RecordFilter.allOf(List.of()),
-                RedriveDestination.automatic(mayCopy))));
-    }
-
-    private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
-        ChosenRedrive chosen =
-                new ChosenRedrive(topic.name(), new DlqSelection(records, null, false, null, null, null));
-        return owner().compose(owner -> mayCopy && owner == forwarded.nodeId()
-                        ? redriveChosen(chosen, true)
-                        : forwarded.call(owner, mayCopy ? REDRIVE_CHOSEN : REDRIVE_IN_PLACE, chosen, TIMEOUT_MS))
-                .recover(failure -> failure instanceof RequestRejectedException rejected
-                                && rejected.problem().code() == ProblemCode.ILLEGAL_STATE
-                        ? Future.succeededFuture(new RedriveResult(
-                                false, 0, List.of(rejected.problem().detail())))
-                        : Future.failedFuture(failure));
     }
 
     private TopicRegistration topicOf(ApiRequest request) {

@@ -93,16 +93,6 @@ final class DeadLetterViews {
                 .query(LIST_QUERY)
                 .onUndelivered(scans::onDisconnect)
                 .handle(DlqRecordPage.class, request -> scans.run(request, caller -> listRecords(request, caller)));
-        routes.get(
-                        "/admin/dead-letters/{topic}/letters",
-                        onTopic(READ),
-                        "Lists DLQ records for the command line of 1.0.0-rc1. Use GET /admin/dead-letters/{topic}/records")
-                .query(LIST_QUERY)
-                .onUndelivered(scans::onDisconnect)
-                .handle(
-                        DlqRecordPage.Legacy.class,
-                        request -> scans.run(request, caller -> listRecords(request, caller))
-                                .map(page -> new DlqRecordPage.Legacy(page.topic(), page.records(), page.next())));
     }
 
     private Future<DlqTopicList> list(CallerPermissions caller) {

@@ -27,10 +27,7 @@ import org.slf4j.LoggerFactory;
 record FailedCounts(ClusterView cluster, LeaderCounts leaders) {
     private static final Logger log = LoggerFactory.getLogger(FailedCounts.class);
 
-    /**
-     * Fails with a retriable error unless the leaders that count these records have loaded their queues. It asks for the counts,
-     * because a leader that runs 1.0.0-rc1 has no request for dismissals.
-     */
+    /** Fails with a retriable error unless the leaders that count these records have loaded their queues. */
     Future<?> requireLeaders(List<DeadLetterRecord> records) {
         return AsyncLoop.forEach(
                 byQueue(records, offset -> true).keySet(),

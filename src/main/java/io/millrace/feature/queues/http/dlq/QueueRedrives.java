@@ -5,7 +5,6 @@ import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.feature.queues.http.dlq.FailedJobMessages.RedrivenJobs;
 import io.millrace.feature.queues.http.model.DlqOffset;
 import io.millrace.feature.queues.http.model.DlqSelection;
-import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.BrokerCall;
@@ -96,16 +95,11 @@ record QueueRedrives(
                 .register(ON_OWNER, (jobs, permissions) -> scans.runForBroker(caller -> onOwner(jobs, caller)));
     }
 
-    /** A broker of 1.0.0-rc1 responds to the call with NOT_READY. */
     Future<RedrivenJobs> redrive(Jobs jobs, ScanCaller caller) {
         return resource.owner()
                 .compose(owner -> owner == broker.forwarded().nodeId()
                         ? onOwner(jobs, caller)
-                        : broker.forwarded()
-                                .call(owner, ON_OWNER, jobs, TIMEOUT_MS)
-                                .recover(failure -> is(ProblemCode.NOT_READY, failure)
-                                        ? pageByPage(jobs, caller)
-                                        : Future.failedFuture(failure)));
+                        : broker.forwarded().call(owner, ON_OWNER, jobs, TIMEOUT_MS));
     }
 
     /** Routes the chosen jobs as a redrive would, and adds their IDs to one of two lists. */
@@ -170,36 +164,6 @@ record QueueRedrives(
                                         .problem()
                                         .detail())))
                         : Future.failedFuture(failure));
-    }
-
-    /** Pauses the scan during each call, which reads the records again. */
-    private Future<RedrivenJobs> pageByPage(Jobs jobs, ScanCaller caller) {
-        Tally tally = new Tally(jobs.chosen());
-        DeadLetterScan scan = scan(jobs, caller);
-        boolean[] complete = {false};
-        return AsyncLoop.whileTrue(() -> {
-                    List<DlqOffset> offsets = new ArrayList<>();
-                    return scan.run(page -> {
-                                page.deadLetters()
-                                        .forEach(job -> offsets.add(new DlqOffset(job.partition(), job.offset())));
-                                return Future.succeededFuture(false);
-                            })
-                            .compose(atEnd -> {
-                                complete[0] = atEnd;
-                                offsets.forEach(tally.unknown::remove);
-                                return offsets.isEmpty()
-                                        ? Future.succeededFuture(false)
-                                        : resource.redriveOnOwner(dlqOf(jobs), offsets, jobs.mayCopy())
-                                                .map(result -> {
-                                                    // That broker does not say which failures are retriable.
-                                                    tally.retriable |= result.redriven() > 0
-                                                            && !result.failures()
-                                                                    .isEmpty();
-                                                    return tally.add(result.redriven(), result.failures());
-                                                });
-                            });
-                })
-                .map(done -> tally.end(complete[0]));
     }
 
     private TopicRegistration dlqOf(Jobs jobs) {

@@ -5,7 +5,6 @@ import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.dlq.SourceRecorder;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.Problems;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.DlqSources;
@@ -23,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the sources of an automatic DLQ from its records, where their writer may not have recorded them: in a DLQ from an earlier
- * release, in a mirror, and until an upgrade is finalized. It also keeps the recorded names current. One round runs at a time.
+ * Reads the sources of an automatic DLQ from its records, where their writer may not have recorded them: once in a DLQ that
+ * lacks them, and continuously in a mirror. It also keeps the recorded names current. One round runs at a time.
  */
 final class SourceDiscovery {
     private static final Logger log = LoggerFactory.getLogger(SourceDiscovery.class);
@@ -69,12 +68,10 @@ final class SourceDiscovery {
                 }));
     }
 
-    /** Every broker examines a hidden DLQ, because its leader may run the previous release. */
     private Future<?> update(ClusterImage image, TopicRegistration dlq) {
         boolean leads = dlq.partitions().get(0).leader() == nodeId;
-        boolean hasOtherWriters = image.featureLevel() <= ChangeKind.LAST_AUTOMATIC
-                || image.mirrors().sourceOf(dlq.id()).isPresent();
-        if (DlqSources.isUnexamined(image, dlq) || (leads && hasOtherWriters)) {
+        boolean isMirror = image.mirrors().sourceOf(dlq.id()).isPresent();
+        if (leads && (isMirror || DlqSources.isUnexamined(image, dlq))) {
             return examine(dlq);
         }
         if (progress.containsKey(dlq.id())) {

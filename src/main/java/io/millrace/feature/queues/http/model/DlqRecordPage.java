@@ -10,8 +10,4 @@ public record DlqRecordPage(
         List<DlqRecord> records,
 
         @Doc("Where the next page starts, or null at the end") @Nullable
-        DlqOffset next) {
-    /** The same page as the command line of 1.0.0-rc1 reads it. */
-    public record Legacy(
-            String topic, List<DlqRecord> letters, @Nullable DlqOffset next) {}
-}
+        DlqOffset next) {}

@@ -2,7 +2,6 @@ package io.millrace.feature.queues.http.model;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
@@ -11,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects DLQ records by exactly one of their offsets, a filter, or {@code all}. Immutable. */
 public record DlqSelection(
-        // Brokers and commands of 1.0.0-rc1 send the alias.
-        @JsonAlias("letters") @JsonInclude(NON_NULL) @Nullable
-        List<DlqOffset> records,
+        @JsonInclude(NON_NULL) @Nullable List<DlqOffset> records,
 
         @Doc("A CEL expression") @JsonInclude(NON_NULL) @Nullable
         String filter,

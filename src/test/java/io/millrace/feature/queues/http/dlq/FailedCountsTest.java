@@ -34,7 +34,7 @@ class FailedCountsTest {
     }
 
     @Test
-    void acceptsALeaderOfThePreviousRelease() {
+    void acceptsALeaderThatReturnsItsCounts() {
         assertThat(requireLeader(0, Set.of("share-counts")).succeeded()).isTrue();
     }
 
