@@ -14,19 +14,31 @@ import org.apache.iceberg.types.Types;
 
 /**
  * Reads tables as any program with Iceberg's library does; all it is told is the address of the catalog. A line of the input is the name of a table; the
- * answer is a line for each row, and then "end" with what the table is like. Run from its source, with the jars of this module.
+ * answer is a line for each row, and then "end" with what the table is like. The line "catalog URI" continues with another catalog.
+ * Run from its source, with the jars of this module.
  */
 public final class ReadTable {
     public static void main(String[] args) throws Exception {
-        Map<String, String> settings = new HashMap<>(Map.of("uri", args[0]));
+        Map<String, String> settings = new HashMap<>();
         for (int index = 1; index < args.length; index++) {
             settings.put(args[index].split("=", 2)[0], args[index].split("=", 2)[1]);
         }
+        var input = new java.io.BufferedReader(new java.io.InputStreamReader(System.in));
+        for (String uri = args[0]; uri != null; ) {
+            settings.put("uri", uri);
+            uri = serve(settings, input);
+        }
+    }
+
+    /** Returns the URI of the next catalog, or null at the end of the input. */
+    private static String serve(Map<String, String> settings, java.io.BufferedReader input) throws Exception {
         try (RESTCatalog catalog = new RESTCatalog()) {
             catalog.initialize("m", settings);
             System.out.println("tables " + catalog.listTables(Namespace.of("topics")));
-            var input = new java.io.BufferedReader(new java.io.InputStreamReader(System.in));
             for (String name = input.readLine(); name != null; name = input.readLine()) {
+                if (name.startsWith("catalog ")) {
+                    return name.substring("catalog ".length());
+                }
                 try {
                     read(catalog.loadTable(TableIdentifier.of("topics", name)));
                 } catch (RuntimeException refused) {
@@ -34,6 +46,7 @@ public final class ReadTable {
                             + String.valueOf(refused.getMessage()).replace('\n', ' '));
                 }
             }
+            return null;
         }
     }
 

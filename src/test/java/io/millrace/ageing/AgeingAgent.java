@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,9 +37,13 @@ public final class AgeingAgent {
         return List.of("-javaagent:" + jar + "=" + shiftFile, "-D" + WRITES_PROPERTY + "=" + writesPerSnapshot);
     }
 
-    public static void premain(String shiftFile, Instrumentation instrumentation) throws IOException {
+    public static void premain(String shiftFile, Instrumentation instrumentation)
+            throws IOException, ClassNotFoundException, UnmodifiableClassException {
         BrokerEvent.mapCounters(Path.of(shiftFile));
-        AgentBuilder agent = ClockAgent.shift(Path.of(shiftFile), "io.millrace.common.SystemClock");
+        ClockAgent.shift(instrumentation, Path.of(shiftFile), "io.millrace.common.SystemClock");
+        AgentBuilder agent = new AgentBuilder.Default()
+                .disableClassFormatChanges()
+                .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION);
         for (BrokerEvent event : BrokerEvent.values()) {
             agent = advise(
                     agent,

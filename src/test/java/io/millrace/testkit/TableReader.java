@@ -34,6 +34,11 @@ public final class TableReader implements AutoCloseable {
         return new TableReader(command);
     }
 
+    /** Continues with the tables of another node, which takes a fraction of the time of a start. */
+    public void connect(String http) throws IOException {
+        program.say("catalog " + http + "/iceberg");
+    }
+
     /** All rows of a table as it is now, a column as {@code name=value} and bars in between. */
     public List<String> rows(String table) throws IOException, InterruptedException {
         program.say(table);

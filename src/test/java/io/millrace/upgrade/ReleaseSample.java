@@ -55,10 +55,8 @@ record ReleaseSample(FatJarNode node) {
                         .containsAllEntriesOf(Map.of("waiting", 1, "done", 1, "failed", 0)));
     }
 
-    void checkTable() throws Exception {
-        try (TableReader reader = TableReader.start(node.http())) {
-            assertThat(reader.rows("ledger-old")).hasSize(2);
-        }
+    static void checkTable(TableReader reader) throws Exception {
+        assertThat(reader.rows("ledger-old")).hasSize(2);
     }
 
     private void writeRenamedTopic(ClientSession session) throws Exception {

@@ -12,6 +12,7 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.StoreServer;
+import io.millrace.testkit.TableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,13 +176,15 @@ final class RollbackSuite {
 
     private void checkContent() throws Exception {
         FatJarNode node = nodes.node(1);
-        try (ClientSession session = new ClientSession(node)) {
+        try (ClientSession session = new ClientSession(node);
+                TableReader tables = TableReader.start(node.http())) {
             SampleChecks.checkTieredTopic(session, Sample.TIERED_RECORDS);
             SampleChecks.checkBackedUpContent(node, session);
             SampleChecks.checkIdempotentProducer(leaderOf("clicks", session), session);
             SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ false);
             SampleChecks.checkMirror(source, session);
-            SampleChecks.checkTables(node, session);
+            SampleChecks.checkTables(tables, session);
+            ReleaseSample.checkTable(tables);
             SampleChecks.checkView(session);
             SampleChecks.checkSchedules(node, Instant.EPOCH);
             SampleChecks.checkSmallWrites(node);

@@ -177,22 +177,19 @@ final class SampleChecks {
     }
 
     /** The tables are read as they were written, and an update finds the row in the old files. */
-    static void checkTables(FatJarNode node, ClientSession session) throws Exception {
-        try (TableReader reader = TableReader.start(node.http())) {
-            assertThat(reader.rows("sales"))
-                    .map(row -> row.substring(row.indexOf("city=")))
-                    .containsExactlyInAnyOrder(
-                            "city=Oslo|amount=1", "city=Oslo|amount=2", "city=Oslo|amount=3", "city=Oslo|amount=4");
-            assertThat(stock(reader)).containsExactly("a2", "c1", "d1", "f1");
+    static void checkTables(TableReader reader, ClientSession session) throws Exception {
+        assertThat(reader.rows("sales"))
+                .map(row -> row.substring(row.indexOf("city=")))
+                .containsExactlyInAnyOrder(
+                        "city=Oslo|amount=1", "city=Oslo|amount=2", "city=Oslo|amount=3", "city=Oslo|amount=4");
+        assertThat(stock(reader)).containsExactly("a2", "c1", "d1", "f1");
 
-            session.producer(Map.of())
-                    .send(new ProducerRecord<>("stock", "c", "c2"))
-                    .get();
+        session.producer(Map.of())
+                .send(new ProducerRecord<>("stock", "c", "c2"))
+                .get();
 
-            Await.untilAsserted(
-                    "the table has the update",
-                    () -> assertThat(stock(reader)).containsExactly("a2", "c2", "d1", "f1"));
-        }
+        Await.untilAsserted(
+                "the table has the update", () -> assertThat(stock(reader)).containsExactly("a2", "c2", "d1", "f1"));
     }
 
     /** Without the position column that Iceberg's reader adds to apply delete files. */

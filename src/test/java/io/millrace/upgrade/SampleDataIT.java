@@ -15,6 +15,7 @@ import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.StoreServer;
+import io.millrace.testkit.TableReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +39,26 @@ class SampleDataIT {
     private static final String COMMIT = "51feb6b2";
     private static final String RELEASE_CANDIDATE = "edf5a30a7";
     private static final String RELEASE = "f1a480125";
+
+    /** One process reads the tables of all samples, because it takes longer to start than a broker. */
+    private static @Nullable TableReader tables;
+
+    @AfterAll
+    static void stopTableReader() {
+        if (tables != null) {
+            tables.close();
+            tables = null;
+        }
+    }
+
+    private static TableReader tablesOf(FatJarNode node) throws IOException {
+        if (tables == null) {
+            tables = TableReader.start(node.http());
+        } else {
+            tables.connect(node.http());
+        }
+        return tables;
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {COMMIT, RELEASE + "-bucket"})
@@ -60,7 +83,7 @@ class SampleDataIT {
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
                 SampleChecks.checkMirror(source, session);
                 if (InstalledFeatures.contains("iceberg")) {
-                    SampleChecks.checkTables(node, session);
+                    SampleChecks.checkTables(tablesOf(node), session);
                 }
             }
         }
@@ -114,7 +137,7 @@ class SampleDataIT {
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ false);
                 SampleChecks.checkView(session);
                 SampleChecks.checkSchedules(node, overdueAt);
-                SampleChecks.checkTables(node, session);
+                SampleChecks.checkTables(tablesOf(node), session);
             }
         }
     }
@@ -145,12 +168,12 @@ class SampleDataIT {
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
                 SampleChecks.checkView(session);
                 SampleChecks.checkSchedules(node, Instant.EPOCH);
-                SampleChecks.checkTables(node, session);
+                SampleChecks.checkTables(tablesOf(node), session);
             }
             new ApplicationSample(node, "app").check(token);
             if (archive.startsWith(RELEASE)) {
                 new ReleaseSample(node).check();
-                new ReleaseSample(node).checkTable();
+                ReleaseSample.checkTable(tablesOf(node));
             } else {
                 checkUnfinalized(node);
             }

@@ -33,7 +33,7 @@ public final class AgentJar {
                 JarOutputStream jar = new JarOutputStream(out, manifest)) {
             Set<Class<?>> types = new HashSet<>(List.of(others));
             types.addAll(List.of(agent.getNestMembers()));
-            types.addAll(List.of(ClockAgent.class, ClockAgent.Shifting.class, Shift.class));
+            types.addAll(List.of(ClockAgent.class, Shift.class));
             for (Class<?> type : types) {
                 add(jar, type);
             }

@@ -31,9 +31,9 @@ public final class ClockShift {
         return Map.of("JAVA_TOOL_OPTIONS", jvmOption());
     }
 
-    /** The same as an option of the JVM. */
+    /** The same as an option of the JVM. {@code -javaagent} would add a module, and the JVM would then reject its CDS archive. */
     public String jvmOption() {
-        return "-javaagent:" + agent + "=" + file;
+        return "-agentlib:instrument=" + agent + "=" + file;
     }
 
     /** The file to pass to {@link ClockAgent#shift}, for another agent. */
