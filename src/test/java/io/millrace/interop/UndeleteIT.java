@@ -189,6 +189,9 @@ class UndeleteIT {
             cluster.createTopics(
                     new NewTopic("orders", 1, (short) 3), new NewTopic("only-on-3", Map.of(0, List.of(3))));
             cluster.awaitInSync("orders");
+            assertThat(cluster.story())
+                    .as("warnings of Java and Hazelcast")
+                    .doesNotContain("WARNING:", "modular environment", "Unsafe");
             HttpProbe http = new HttpProbe(cluster.node(1).http());
             String first = cluster.node(1).bootstrap();
             Await.until(

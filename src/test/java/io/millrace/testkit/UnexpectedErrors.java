@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The ERROR lines that match none of the expected patterns, one of each kind. Thread-safe because every access holds the monitor. */
+/**
+ * The ERROR lines that match none of the expected patterns, one of each kind. Java's warning about a use of {@code sun.misc.Unsafe} in
+ * the fat jar counts as an error. Thread-safe because every access holds the monitor.
+ */
 public final class UnexpectedErrors {
     private static final Pattern TEXT = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} ERROR (\\S+: .*)");
     private static final Pattern JSON = Pattern.compile("^\\{.*\"level\":\"ERROR\".*");
@@ -29,6 +32,9 @@ public final class UnexpectedErrors {
     public synchronized void onOutput(String line) {
         if (!firstOfKind.isEmpty() && followingLines.size() < MAX_FOLLOWING_LINES && !line.contains("ERROR")) {
             followingLines.add(line);
+        }
+        if (line.contains("WARNING: sun.misc.Unsafe::") && line.contains(FatJarNode.JAR.toString())) {
+            onError(line);
         }
         if (!line.contains("ERROR")) {
             return;

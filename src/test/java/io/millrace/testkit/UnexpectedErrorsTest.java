@@ -34,4 +34,15 @@ final class UnexpectedErrorsTest {
 
         assertThatCode(errors::failIfAny).doesNotThrowAnyException();
     }
+
+    @Test
+    void reportsUseOfUnsafeOnlyInTheFatJar() {
+        String warning = "WARNING: sun.misc.Unsafe::getInt has been called by some.Library (file:%s)";
+        errors.onOutput(warning.formatted("/releases/millrace.jar"));
+        assertThatCode(errors::failIfAny).doesNotThrowAnyException();
+
+        errors.onOutput(warning.formatted(FatJarNode.JAR));
+
+        assertThatThrownBy(errors::failIfAny).hasMessageContaining("some.Library");
+    }
 }

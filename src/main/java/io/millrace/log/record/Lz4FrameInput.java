@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.StreamingXXHash32;
 import net.jpountz.xxhash.XXHash32;
-import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +29,8 @@ final class Lz4FrameInput extends BlockInput {
     private static final int BLOCK_SIZE_64_KB = 0x40;
     private static final int BLOCK_SIZE_MASK = 0x70;
     private static final int GROWTH_FACTOR = 4;
-    private static final LZ4SafeDecompressor DECOMPRESSOR =
-            LZ4Factory.fastestInstance().safeDecompressor();
-    private static final XXHash32 HASH = XXHashFactory.fastestInstance().hash32();
+    private static final LZ4SafeDecompressor DECOMPRESSOR = Lz4Codec.FACTORY.safeDecompressor();
+    private static final XXHash32 HASH = Lz4Codec.HASHES.hash32();
 
     private final ByteBuffer source;
     private final int flags;
@@ -55,8 +52,7 @@ final class Lz4FrameInput extends BlockInput {
         declaredBytes = has(CONTENT_SIZE_FLAG) ? need(Long.BYTES).getLong() : 0;
         int hash = HASH.hash(source, descriptorAt, source.position() - descriptorAt, 0);
         check(need(1).get() == (byte) (hash >> 8), "does not match its header checksum");
-        contentHash =
-                has(CONTENT_CHECKSUM_FLAG) ? XXHashFactory.fastestInstance().newStreamingHash32(0) : null;
+        contentHash = has(CONTENT_CHECKSUM_FLAG) ? Lz4Codec.HASHES.newStreamingHash32(0) : null;
     }
 
     @Override

@@ -36,7 +36,8 @@ class NativeCodecsTest {
         assertThat(output)
                 .contains("GZIP: loaded")
                 .containsPattern("SNAPPY: .*java.io.tmpdir")
-                .containsPattern("ZSTD: .*java.io.tmpdir");
+                .containsPattern("ZSTD: .*java.io.tmpdir")
+                .doesNotContain("sun.misc.Unsafe");
     }
 
     @Test
@@ -80,6 +81,9 @@ class NativeCodecsTest {
             for (Compression codec : Compression.values()) {
                 System.out.println(codec + ": " + NativeCodecs.loadError(codec).orElse("loaded"));
             }
+            new RecordBatchBuilder(Compression.LZ4, Compression.DEFAULT_LEVEL)
+                    .append(1, null, null)
+                    .build();
         }
     }
 }
