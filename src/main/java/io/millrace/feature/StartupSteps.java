@@ -37,6 +37,11 @@ public final class StartupSteps {
         done.push(new Step(name, undo));
     }
 
+    /** Records a shutdown action that runs after all others, when no late response or timer can use what it releases. */
+    public void releaseLast(String name, ShutdownAction release) {
+        done.addLast(new Step(() -> name, release));
+    }
+
     /** Records a completed step whose shutdown is asynchronous. It is awaited with a timeout. */
     public void doneAsync(String name, Supplier<? extends Future<?>> stop) {
         done(name, () -> TimedWait.await(name + " to stop", stop.get()));

@@ -6,7 +6,6 @@ import io.millrace.common.config.TransactionConfig;
 import io.millrace.common.file.ScratchPages;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.common.text.FileErrorMessages;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -31,15 +30,10 @@ import io.millrace.partition.transaction.TransactionMarkers;
 import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Wires the transaction coordinator of a broker and its access to partitions. Used only during broker startup. */
 final class TransactionWiring {
-    private static final Logger LOGGER = LoggerFactory.getLogger(TransactionWiring.class);
-
     /** How long an append to the internal topic, or a marker, may wait for the ISR. */
     private static final int COMMIT_TIMEOUT_MS = 5_000;
 
@@ -49,7 +43,6 @@ final class TransactionWiring {
     private static final String SPILL_FILE = "millrace.transactions";
 
     private final TransactionConfig config;
-    private final ScratchPages spillPages;
     private final PeerCalls peers;
     private final HostedTransactionMarkers logMarkers;
     private final TransactionVerification verification;
@@ -73,8 +66,9 @@ final class TransactionWiring {
                 this.config.idExpirationMs(),
                 this.config.expiryCheckIntervalMs(),
                 PREVIOUS_TXN_TIMEOUT_MS);
-        this.spillPages =
+        ScratchPages spillPages =
                 new ScratchPages(broker.config().primaryLogDir().resolve(SPILL_FILE), TransactionSpill.PAGE_LONGS);
+        broker.steps().releaseLast("the index of idle transactional IDs", spillPages::close);
         TransactionSpill spill =
                 new TransactionSpill(spillPages, broker.random().nextLong());
         HeapAccount account = broker.heap().account(HeapUse.TRANSACTIONS);
@@ -108,16 +102,7 @@ final class TransactionWiring {
     }
 
     Future<Void> stop() {
-        return hosting.stop().eventually(this::closeSpill);
-    }
-
-    private Future<Void> closeSpill() {
-        try {
-            spillPages.close();
-        } catch (IOException failed) {
-            LOGGER.warn("Cannot close {}: {}", SPILL_FILE, FileErrorMessages.describe(failed));
-        }
-        return Future.succeededFuture();
+        return hosting.stop();
     }
 
     TransactionService service() {

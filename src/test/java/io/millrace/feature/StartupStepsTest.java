@@ -34,6 +34,17 @@ class StartupStepsTest {
     }
 
     @Test
+    void releasesLastWhatTheStepsBeforeMayStillUse() {
+        steps.done("the event loops", () -> stopped.add("event loops"));
+        steps.releaseLast("the index", () -> stopped.add("index"));
+        steps.done("the writers", () -> stopped.add("writers"));
+
+        steps.undo();
+
+        assertThat(stopped).containsExactly("writers", "event loops", "index");
+    }
+
+    @Test
     void continuesAfterAStepThatEndedWithAFailure() {
         steps.done("the logs", () -> stopped.add("logs"));
         steps.doneAsync("the writers", () -> Future.failedFuture(new TimeoutException("of a request")));

@@ -2,6 +2,8 @@ package io.millrace.testkit;
 
 import io.millrace.log.file.FileOpener;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -205,6 +207,11 @@ public final class GatedDisk implements FileOpener {
         @Override
         public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
             return channel.map(mode, position, size);
+        }
+
+        @Override
+        public MemorySegment map(MapMode mode, long position, long size, Arena arena) throws IOException {
+            return channel.map(mode, position, size, arena);
         }
 
         @Override

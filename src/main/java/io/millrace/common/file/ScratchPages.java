@@ -3,12 +3,12 @@ package io.millrace.common.file;
 import io.millrace.common.text.FileErrorMessages;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
@@ -32,6 +32,7 @@ public final class ScratchPages implements Pages, Closeable {
     private final Deque<LongBuffer> free = new ArrayDeque<>();
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable FileChannel channel;
+    private @Nullable Arena arena;
     private boolean closed;
     private volatile long sizeBytes;
 
@@ -76,28 +77,25 @@ public final class ScratchPages implements Pages, Closeable {
         }
         if (channel == null) {
             channel = FileChannel.open(
-                    unusedName(),
+                    file,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
         }
+        if (arena == null) {
+            arena = Arena.ofShared();
+        }
         long start = sizeBytes;
         fillWithZeros(channel, start);
-        LongBuffer chunk = channel.map(FileChannel.MapMode.READ_WRITE, start, CHUNK_BYTES)
+        LongBuffer chunk = channel.map(FileChannel.MapMode.READ_WRITE, start, CHUNK_BYTES, arena)
+                .asByteBuffer()
                 .order(ByteOrder.nativeOrder())
                 .asLongBuffer();
         for (int at = 0; at + pageLongs <= chunk.capacity(); at += pageLongs) {
             free.add(chunk.slice(at, pageLongs));
         }
         sizeBytes = start + CHUNK_BYTES;
-    }
-
-    /** On Windows, a closed file can keep its name until its pages are garbage collected. */
-    private Path unusedName() throws IOException {
-        return PortableFiles.isWindows(file)
-                ? Files.createTempFile(FileReplacement.directoryOf(file), file.getFileName() + "-", null)
-                : file;
     }
 
     private static void fillWithZeros(FileChannel channel, long start) throws IOException {
@@ -117,13 +115,20 @@ public final class ScratchPages implements Pages, Closeable {
         }
     }
 
-    /** Closes the file. Its disk space is released once the pages are unreachable. */
+    /**
+     * Unmaps the pages, and releases the file's disk space. A page throws {@link IllegalStateException} afterwards, so
+     * every thread that uses one must have stopped.
+     */
     @Override
     public void close() throws IOException {
         lock.lock();
         try {
             closed = true;
             free.clear();
+            if (arena != null) {
+                arena.close();
+                arena = null;
+            }
             if (channel != null) {
                 channel.close();
             }

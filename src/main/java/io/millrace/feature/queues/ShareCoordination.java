@@ -73,7 +73,7 @@ final class ShareCoordination {
         this.heap = new CoordinatorHeap(
                 node.heap().account(HeapUse.SHARES), ShareCoordinator.RESERVED_PERCENT, node.clock());
         this.delayPages = new DelayPages(broker.primaryLogDir().resolve(DELAYS_FILE));
-        node.steps().done("the index of delayed records", delayPages::close);
+        node.steps().releaseLast("the index of delayed records", delayPages::close);
         int updates = config.updatesPerSnapshot();
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,

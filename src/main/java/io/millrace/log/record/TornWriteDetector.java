@@ -1,6 +1,7 @@
 package io.millrace.log.record;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -15,6 +16,9 @@ import java.util.zip.CRC32C;
 public final class TornWriteDetector {
     private static final int CRC_AT = 17;
 
+    /** The largest memory segment that can be read as a buffer. */
+    private static final int MAX_MAPPED_BYTES = Integer.MAX_VALUE - 8;
+
     private TornWriteDetector() {}
 
     /**
@@ -22,9 +26,11 @@ public final class TornWriteDetector {
      * crash.
      */
     public static OptionalLong nextValidOffset(Path file, long baseOffset) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            ByteBuffer bytes =
-                    channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
+        try (FileChannel channel = FileChannel.open(file);
+                Arena arena = Arena.ofConfined()) {
+            ByteBuffer bytes = channel.map(
+                            FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), MAX_MAPPED_BYTES), arena)
+                    .asByteBuffer();
             RecordBatch batch = new RecordBatch();
             int at = 0;
             long nextOffset = baseOffset;

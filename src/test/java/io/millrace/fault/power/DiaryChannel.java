@@ -1,6 +1,8 @@
 package io.millrace.fault.power;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -85,11 +87,16 @@ final class DiaryChannel extends FileChannel {
     }
 
     @Override
-    public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
+    public MappedByteBuffer map(MapMode mode, long position, long size) {
+        throw new UnsupportedOperationException("files are mapped with an arena");
+    }
+
+    @Override
+    public MemorySegment map(MapMode mode, long position, long size, Arena arena) throws IOException {
         if (!MapMode.READ_ONLY.equals(mode)) {
             throw new UnsupportedOperationException("nobody would note what is written there");
         }
-        return channel.map(mode, position, size);
+        return channel.map(mode, position, size, arena);
     }
 
     @Override

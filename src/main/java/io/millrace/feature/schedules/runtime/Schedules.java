@@ -20,7 +20,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.internal.ContextInternal;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,6 +70,7 @@ public final class Schedules implements PartitionHold.Factory {
                 broker.clock(), () -> configs.ofBroker(cluster.image()).scheduleRepeatMaxBytesPerSecond()));
         this.lowestClockOffsetMs = clockOffsetMs();
         this.pages = new ScratchPages(broker.config().primaryLogDir().resolve(INDEX_FILE), PAGE_LONGS);
+        broker.steps().releaseLast("the index of scheduled records", pages::close);
     }
 
     @Override
@@ -202,13 +202,12 @@ public final class Schedules implements PartitionHold.Factory {
 
         /** Lets transactions finish, because their records would be aborted and delivered again. */
         @Override
-        public Future<?> stop() throws IOException {
+        public Future<?> stop() {
             stopped = true;
             List<Future<?>> deliveries = partitions.values().stream()
                     .<Future<?>>map(ScheduledPartition::close)
                     .toList();
             partitions.clear();
-            pages.close();
             return Future.join(deliveries)
                     .timeout(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .otherwise(timeout -> {
