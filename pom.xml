@@ -114,6 +114,12 @@
         <version>${guava.version}</version>
       </dependency>
       <dependency>
+        <!-- The one that micrometer-registry-prometheus is built with. Vert.x names an earlier one. -->
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
@@ -777,6 +783,7 @@
                     <Implementation-Title>Millrace</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
+                    <!-- Hazelcast logs a warning unless it has all of these packages. -->
                     <Add-Opens>java.base/java.lang java.base/sun.nio.ch java.management/sun.management jdk.management/com.sun.management.internal</Add-Opens>
                     <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
