@@ -35,7 +35,7 @@ final class FailoverDemo {
 
     FailoverDemo(Console console, String bootstrap, String newTopic) {
         this.console = console;
-        this.client = Map.of("bootstrap.servers", bootstrap);
+        this.client = Map.of("bootstrap.servers", bootstrap, "enable.metrics.push", false);
         this.partition = new TopicPartition(newTopic, 0);
     }
 

@@ -115,6 +115,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         Map<String, Object> there =
                 new HashMap<>(toConfig.map(ClientOptions::load).orElse(Map.of()));
         there.put("bootstrap.servers", to);
+        there.putIfAbsent("enable.metrics.push", "false");
         there.putIfAbsent("request.timeout.ms", Integer.toString(options.timeoutMs()));
         there.putIfAbsent("default.api.timeout.ms", there.get("request.timeout.ms"));
         NamePatterns wanted = new NamePatterns(topics);
