@@ -71,6 +71,7 @@ public final class ScratchPages implements Pages, Closeable {
         return sizeBytes;
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed with this object.
     private void grow() throws IOException {
         if (closed) {
             throw new ClosedChannelException();
