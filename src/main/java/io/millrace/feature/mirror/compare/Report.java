@@ -1,7 +1,10 @@
 package io.millrace.feature.mirror.compare;
 
+import io.millrace.common.OperationError;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +18,7 @@ public record Report(int partitions, int offsetsPartitions, List<Difference> dif
     public static final Report EMPTY = new Report(0, 0, List.of(), 0);
 
     private static final int MAX_LISTED = 100;
+    private static final int MAX_NAMED = 5;
 
     public static Report of(int partitions, int offsetsPartitions, List<Difference> all) {
         return EMPTY.plus(new Report(partitions, offsetsPartitions, all, 0));
@@ -37,6 +41,20 @@ public record Report(int partitions, int offsetsPartitions, List<Difference> dif
 
     public Report plus(Difference difference) {
         return plus(new Report(0, 0, List.of(difference), 0));
+    }
+
+    /** Returns an error if there is a difference or an unknown, each of which follows a separator. */
+    public Optional<OperationError> error(String heading, String separator) {
+        List<Difference> blocking =
+                differences.stream().filter(Difference::blocks).toList();
+        String named = blocking.stream()
+                .limit(MAX_NAMED)
+                .map(difference -> separator + difference)
+                .collect(Collectors.joining());
+        String more = blocking.size() > MAX_NAMED ? separator + "and more" : "";
+        return blocking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OperationError(OperationError.Reason.ILLEGAL_STATE, heading + named + more));
     }
 
     /** Whether something was compared and there is no finding of any severity. */

@@ -5,10 +5,15 @@ import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.Report;
 import io.millrace.feature.mirror.runtime.LinkPlans;
 import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.mirror.runtime.MirrorService.Reversal;
 import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
+import io.millrace.feature.mirror.runtime.Promotion;
+import io.millrace.feature.mirror.runtime.VerifyScope;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -18,23 +23,23 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /** Serves links to other clusters and their mirror topics. Thread-safe because its dependencies are. */
 public final class MirrorResource {
+    private static final String VERIFY = "mirror-verify";
+    private static final String VERIFY_CUT_OVER = "mirror-verify-cut-over";
     private static final String VERIFY_SHARED = "mirror-verify-shared-records";
     private static final String REWIND_GROUPS = "mirror-rewind-groups";
 
     private final MirrorService mirrors;
     private final ClusterView cluster;
     private final NodeReports reports;
-    private final Promotion promotion;
     private final MirrorStatus status;
     private final Optional<String> readOnly;
 
@@ -55,9 +60,10 @@ public final class MirrorResource {
         this.mirrors = mirrors;
         this.cluster = cluster;
         this.reports = new NodeReports(patient);
-        this.promotion = new Promotion(mirrors, reports);
         this.readOnly = readOnly;
         this.status = new MirrorStatus(mirrors, cluster, nodes);
+        reports.register(VERIFY, request -> verifyOnThisNode(request, false));
+        reports.register(VERIFY_CUT_OVER, request -> verifyOnThisNode(request, true));
         reports.register(
                 VERIFY_SHARED,
                 request -> mirrors.reversal()
@@ -90,10 +96,7 @@ public final class MirrorResource {
                         link + "/verify",
                         onCluster(ALTER),
                         "Compares topics, end offsets, the last records, configs, committed offsets and ACLs with the source of a link")
-                .handle(
-                        LinkVerification.Request.class,
-                        LinkVerification.class,
-                        (request, body) -> promotion.verify(known(request), request, body));
+                .handle(LinkVerification.Request.class, LinkVerification.class, this::verify);
         routes.post(
                         link + "/promote",
                         onCluster(ALTER),
@@ -129,29 +132,14 @@ public final class MirrorResource {
 
     private Future<LinkPlan> create(ApiRequest request, NewLink body) {
         MirrorLink wanted = body.toLink();
-        boolean existing = body.existing();
         requireAddress(wanted);
-        Future<LinkPlans.AclsAndQuotas> limits =
-                mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(wanted, body.rules(), body.quotas()));
-        Future<LinkPlan> plan = limits.compose(
-                        found -> mapSourceErrors(() -> mirrors.plans().plan(wanted, existing))
-                                .map(topics -> describe(topics, found)))
-                .compose(planned -> existing ? verifyReverse(request).map(planned) : Future.succeededFuture(planned));
-        if (request.dryRun()) {
-            return plan;
-        }
         rejectIfReadOnly(request);
-        // The link is created last, so its existence implies that all other steps succeeded.
-        return plan.compose(planned -> (existing ? rewindGroups(request) : Future.<Void>succeededFuture())
-                .compose(prepared -> mirrors.importAclsAndQuotas(limits.result()))
-                .map(Problems::valueOf)
-                .map(imported -> body.rules()
-                        ? wanted.with(wanted.options()
-                                .withAcls(Set.copyOf(limits.result().acls())))
-                        : wanted)
-                .compose(link -> mapSourceErrors(() -> mirrors.link(link, existing)))
-                .map(Problems::valueOf)
-                .map(planned));
+        Optional<Reversal> existing = body.existing()
+                ? Optional.of(new Reversal(
+                        () -> reports.run(VERIFY_SHARED, request), () -> reports.run(REWIND_GROUPS, request)))
+                : Optional.empty();
+        return valueOf(mirrors.link(wanted, body.rules(), body.quotas(), existing, request.dryRun()))
+                .map(MirrorResource::describe);
     }
 
     private static void requireAddress(MirrorLink link) {
@@ -162,58 +150,17 @@ public final class MirrorResource {
         }
     }
 
-    /** Part of the plan, whose count of truncated records holds only if this passes. */
-    private Future<Void> verifyReverse(ApiRequest request) {
-        return reports.run(VERIFY_SHARED, request).map(shared -> {
-            NodeReports.requireClean(
-                    shared,
-                    "Nothing was changed, because the logs here could not be verified as a copy of those at the new"
-                            + " source. If this is the cluster that took over, reverse the other one instead. Otherwise exclude"
-                            + " each topic that differs, or delete it here once its records are safe elsewhere:",
-                    " ");
-            return null;
-        });
-    }
-
-    private Future<Void> rewindGroups(ApiRequest request) {
-        return reports.run(REWIND_GROUPS, request).map(rewound -> {
-            NodeReports.requireClean(
-                    rewound, "No topic was changed, because not all committed offsets could be replaced:", " ");
-            return null;
-        });
-    }
-
-    /** The body contains the fields to change. New source configs are tested before they are stored. */
     private Future<LinkSettings> update(ApiRequest request, LinkUpdate update) {
         MirrorLink before = link(request);
         rejectIfReadOnly(request);
-        MirrorLink after = update.apply(before);
-        requireAddress(after);
-        Future<List<String>> foreign = after.source().equals(before.source())
-                ? Future.succeededFuture(List.of())
-                : mapSourceErrors(() -> mirrors.plans().foreignTopics(after));
-        boolean startsAcls = after.options().syncsAcls() && !before.options().syncsAcls();
-        return foreign.compose(topics -> {
-                    if (!topics.isEmpty()) {
-                        throw new RequestRejectedException(
-                                ProblemCode.UNPROCESSABLE,
-                                "The cluster at %s has none of the mirrored topics, such as %s, under the same topic ID. Check the address and the permissions."
-                                        .formatted(after.address(), topics.get(0)));
-                    }
-                    // The sync creates the ACLs. This only checks that they can be read.
-                    return startsAcls
-                            ? mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(after, true, false))
-                                    .mapEmpty()
-                            : Future.succeededFuture();
-                })
-                .compose(tried -> mirrors.update(before.name(), update::apply, request.dryRun()))
-                .map(outcome -> LinkSettings.of(Problems.valueOf(outcome)));
+        requireAddress(update.apply(before));
+        return valueOf(mirrors.update(before, update::apply, request.dryRun())).map(LinkSettings::of);
     }
 
     /** Reports an error from the source cluster or in the link's config as an error of the request. */
-    static <T> Future<T> mapSourceErrors(Supplier<Future<T>> question) {
-        return Future.succeededFuture()
-                .compose(begin -> question.get())
+    private static <T> Future<T> valueOf(Future<Outcome<T>> operation) {
+        return operation
+                .map(Problems::valueOf)
                 .recover(failed -> Future.failedFuture(
                         failed instanceof MirrorSourceException trouble
                                 ? new RequestRejectedException(
@@ -224,7 +171,7 @@ public final class MirrorResource {
                                 : failed));
     }
 
-    private static LinkPlan describe(LinkPlans.Plan plan, LinkPlans.AclsAndQuotas limits) {
+    private static LinkPlan describe(LinkPlans.Plan plan) {
         List<LinkPlan.Topic> topics = new ArrayList<>();
         for (int index = 0; index < plan.found().size(); index++) {
             MirrorSource.RemoteTopic topic = plan.found().get(index);
@@ -247,8 +194,8 @@ public final class MirrorResource {
                 plan.users(),
                 plan.configuredGroups(),
                 plan.droppedConfigs(),
-                limits.acls().size(),
-                limits.quotas().size());
+                plan.limits().acls().size(),
+                plan.limits().quotas().size());
     }
 
     private Future<DeletedLink> delete(ApiRequest request) {
@@ -263,8 +210,41 @@ public final class MirrorResource {
         MirrorLink link = link(request);
         rejectIfReadOnly(request);
         PromotedTopics.Request body = request.bodyAs(PromotedTopics.Request.class);
-        return request.dryRun()
-                ? promotion.plan(link, body).map(ApiReply::ok)
-                : promotion.promote(link, request, body).map(ApiReply::ok);
+        VerifyScope scope = scope(body, !body.now());
+        if (request.dryRun()) {
+            return valueOf(mirrors.promotion().plan(link.name(), scope.topics()))
+                    .map(plan -> ApiReply.ok(new PromotionPlan(plan.missing(), plan.uncompared())));
+        }
+        Future<Outcome<Promotion.Result>> promoted = body.now()
+                ? mirrors.promotion().failover(link.name(), scope, () -> reports.run(VERIFY, request))
+                : mirrors.promotion().cutOver(link, scope, () -> reports.run(VERIFY_CUT_OVER, request));
+        return valueOf(promoted).map(PromotedTopics::of).map(ApiReply::ok);
+    }
+
+    private Future<LinkVerification> verify(ApiRequest request, LinkVerification.Request body) {
+        String link = known(request);
+        VerifyScope scope = scope(new PromotedTopics.Request(body.topics(), false, body.skipChecks(), null), false);
+        return mirrors.verifier()
+                .verify(link, scope, () -> reports.run(VERIFY, request))
+                .map(LinkVerification::of);
+    }
+
+    /** The fields of a promotion request include those of a verification request. */
+    private Future<Report> verifyOnThisNode(ApiRequest request, boolean cutOver) {
+        VerifyScope scope = scope(request.bodyAs(PromotedTopics.Request.class), cutOver);
+        return mirrors.verifier().verifyOnThisNode(request.pathParameter("link"), scope);
+    }
+
+    private static VerifyScope scope(PromotedTopics.Request body, boolean cutOver) {
+        List<String> names = body.topics();
+        try {
+            return new VerifyScope(
+                    names.isEmpty() ? NameFilter.ALL : new NameFilter(names, List.of()),
+                    Check.toSkip(body.skipChecks()),
+                    cutOver,
+                    cutOver ? Optional.ofNullable(body.quietMs()) : Optional.empty());
+        } catch (IllegalArgumentException invalid) {
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, String.valueOf(invalid.getMessage()));
+        }
     }
 }

@@ -6,18 +6,13 @@ import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.Report;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Runs a step of a verification on every node, and adds up the reports. Thread-safe because it has no state. */
 final class NodeReports {
-    private static final int MAX_NAMED = 5;
-
     private final ScatterGather nodes;
 
     private record BrokerReport(@JsonUnwrapped LinkVerification verification, int offsetsPartitions) {
@@ -54,19 +49,5 @@ final class NodeReports {
                             "Brokers %s did not respond in time. They may be down."
                                     .formatted(responses.unresponsive())));
         });
-    }
-
-    /** Rejects the request if the report has a difference or an unknown, each of which follows a separator. */
-    static void requireClean(Report report, String heading, String separator) {
-        List<Difference> blocking =
-                report.differences().stream().filter(Difference::blocks).toList();
-        if (!blocking.isEmpty()) {
-            String named = blocking.stream()
-                    .limit(MAX_NAMED)
-                    .map(difference -> separator + difference)
-                    .collect(Collectors.joining());
-            String more = blocking.size() > MAX_NAMED ? separator + "and more" : "";
-            throw new RequestRejectedException(ProblemCode.ILLEGAL_STATE, heading + named + more);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.http;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.feature.mirror.runtime.Promotion;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
 import java.util.List;
@@ -24,6 +25,12 @@ public record PromotedTopics(
 
         @Doc("Number of groups at the source, if it responded after a cut-over") @JsonInclude(NON_NULL) @Nullable
         Integer groups) {
+    static PromotedTopics of(Promotion.Result done) {
+        LinkVerification verification = LinkVerification.of(done.report());
+        return new PromotedTopics(
+                done.topics(), done.late(), done.verified(), verification, done.sourceReachable(), done.groups());
+    }
+
     /** What to promote. An empty list of topics selects all. */
     public record Request(
             List<String> topics,

@@ -16,8 +16,8 @@ import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class LedPartitions {
     private static final int READ_BYTES = 64 << 10;
 
-    private final Vertx vertx;
+    private final Context context;
     private final int nodeId;
     private final HostedPartitions directory;
 
-    LedPartitions(Vertx vertx, int nodeId, HostedPartitions directory) {
-        this.vertx = vertx;
+    /** @param context its workers read the logs, which keep a direct buffer for each thread that reads them */
+    LedPartitions(Context context, int nodeId, HostedPartitions directory) {
+        this.context = context;
         this.nodeId = nodeId;
         this.directory = directory;
     }
@@ -68,7 +69,7 @@ final class LedPartitions {
     /** Compares a range of each partition with the checksums of the source; unknown where these are missing. */
     Future<List<Difference>> compare(
             Map<HostedPartition, OffsetRange> ranges, Map<TopicPartition, List<RecordChecksum>> source) {
-        return vertx.executeBlocking(
+        return context.executeBlocking(
                 () -> ranges.entrySet().stream()
                         .flatMap(range ->
                                 compare(

@@ -1,8 +1,11 @@
 package io.millrace.feature.mirror.runtime;
 
+import static io.millrace.common.concurrent.UseCases.await;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.common.concurrent.UseCases.Rejection;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.feature.mirror.controller.MirrorConfigSync;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
@@ -30,7 +33,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Previews what a link would mirror, without changing anything. Stateless and thread-safe. */
+/** Previews what a link would mirror, without changing anything. Its methods are steps of a use case. Stateless and thread-safe. */
 public final class LinkPlans {
     private final OpenLinks open;
     private final ClusterView cluster;
@@ -72,40 +75,40 @@ public final class LinkPlans {
             List<RemoteGroup> groups,
             List<String> users,
             List<String> configuredGroups,
-            List<String> droppedConfigs) {}
+            List<String> droppedConfigs,
+            AclsAndQuotas limits) {}
 
-    /** Returns what a link would mirror. Changes nothing. */
-    public Future<Plan> plan(MirrorLink wanted, boolean existing) {
-        MirrorSource source = open.openForPreview(wanted);
-        return source.topics(wanted.topics()::matches)
-                .compose(found -> decide(wanted, found, existing).compose(outcomes -> {
-                    Future<Map<String, Long>> sizes = source.sizes(
-                                    found.stream().map(RemoteTopic::name).toList())
-                            .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
-                    Future<Map<String, Long>> cut = existing
-                            ? DivergentRecords.count(cluster.image(), includedTopics(outcomes), logs, source)
-                            : Future.succeededFuture(Map.of());
-                    Future<List<RemoteGroup>> groups = source.groups();
-                    Future<List<String>> users = source.users();
-                    Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::matches);
-                    return Future.all(sizes, cut, groups, users, configs)
-                            .map(all -> new Plan(
-                                    found,
-                                    outcomes,
-                                    sizes.result(),
-                                    cut.result(),
-                                    groups.result().stream()
-                                            .filter(group -> wanted.groups().matches(group.id()))
-                                            .toList(),
-                                    users.result(),
-                                    configs.result().found().entrySet().stream()
-                                            .filter(group -> !group.getValue().isEmpty())
-                                            .map(Map.Entry::getKey)
-                                            .sorted()
-                                            .toList(),
-                                    droppedConfigs(found, configs.result())));
-                }))
-                .onComplete(done -> source.close());
+    Plan plan(MirrorLink wanted, boolean existing, AclsAndQuotas limits) {
+        try (MirrorSource source = open.openForPreview(wanted)) {
+            List<RemoteTopic> found = await(source.topics(wanted.topics()::matches));
+            List<Outcome<String>> outcomes = decide(wanted, found, existing);
+            Future<Map<String, Long>> sizes = source.sizes(
+                            found.stream().map(RemoteTopic::name).toList())
+                    .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
+            Future<Map<String, Long>> cut = existing
+                    ? DivergentRecords.count(cluster.image(), includedTopics(outcomes), logs, source)
+                    : Future.succeededFuture(Map.of());
+            Future<List<RemoteGroup>> groups = source.groups();
+            Future<List<String>> users = source.users();
+            Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::matches);
+            await(Future.all(sizes, cut, groups, users, configs));
+            return new Plan(
+                    found,
+                    outcomes,
+                    sizes.result(),
+                    cut.result(),
+                    groups.result().stream()
+                            .filter(group -> wanted.groups().matches(group.id()))
+                            .toList(),
+                    users.result(),
+                    configs.result().found().entrySet().stream()
+                            .filter(group -> !group.getValue().isEmpty())
+                            .map(Map.Entry::getKey)
+                            .sorted()
+                            .toList(),
+                    droppedConfigs(found, configs.result()),
+                    limits);
+        }
     }
 
     private List<String> droppedConfigs(List<RemoteTopic> topics, PerGroup<Map<String, String>> groups) {
@@ -128,25 +131,24 @@ public final class LinkPlans {
     }
 
     /** The topics that a reversed link would mirror. */
-    Future<List<String>> reversible(MirrorLink wanted, MirrorSource source) {
-        return source.topics(wanted.topics()::matches)
-                .compose(found -> decide(wanted, found, true))
-                .map(LinkPlans::includedTopics);
+    List<String> reversible(MirrorLink wanted, MirrorSource source) {
+        return includedTopics(decide(wanted, await(source.topics(wanted.topics()::matches)), true));
     }
 
-    /**
-     * Tests a link's changed config. Returns its mirror topics if the source has none of them, which indicates a
-     * different cluster.
-     */
-    public Future<List<String>> foreignTopics(MirrorLink changed) {
+    /** Tests a link's changed config. A source that has none of its mirror topics is a different cluster. */
+    void requireSameCluster(MirrorLink changed) {
         Map<String, TopicId> mirrored = MirrorDecisions.mirroringTopics(cluster.image(), changed.name()).stream()
                 .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::id));
-        MirrorSource source = open.openForPreview(changed);
-        return source.topics(mirrored::containsKey)
-                .map(found -> found.stream().anyMatch(topic -> topic.id().equals(mirrored.get(topic.name())))
-                        ? List.<String>of()
-                        : mirrored.keySet().stream().sorted().toList())
-                .onComplete(done -> source.close());
+        try (MirrorSource source = open.openForPreview(changed)) {
+            List<RemoteTopic> found = await(source.topics(mirrored::containsKey));
+            if (!mirrored.isEmpty()
+                    && found.stream().noneMatch(topic -> topic.id().equals(mirrored.get(topic.name())))) {
+                throw new Rejection(
+                        OperationError.Reason.INVALID_REQUEST,
+                        "The cluster at %s has none of the mirrored topics, such as %s, under the same topic ID. Check the address and the permissions."
+                                .formatted(changed.address(), Collections.min(mirrored.keySet())));
+            }
+        }
     }
 
     private static List<String> includedTopics(List<Outcome<String>> topics) {
@@ -155,24 +157,20 @@ public final class LinkPlans {
                 .toList();
     }
 
-    private Future<List<Outcome<String>>> decide(MirrorLink wanted, List<RemoteTopic> found, boolean existing) {
-        return metadata.submit(state -> {
-                    Decision<Outcome<MirrorLink>> linked = decisions.link(state, wanted, random);
-                    if (linked.reply() instanceof Outcome.Refused<MirrorLink> refused) {
-                        return new Decision<>(List.of(), refused(refused.error(), found.size()));
-                    }
-                    ClusterState then = state.apply(linked.changes());
-                    List<SourceTopic> topics = sourceTopics(found);
-                    List<Outcome<String>> decided = decisions
-                            .mirror(then, wanted.name(), topics, existing)
-                            .reply();
-                    return new Decision<>(
-                            List.of(),
-                            existing ? decided : withoutAbsent(then.image(), wanted.name(), topics, decided));
-                })
-                .map(outcome -> outcome instanceof Outcome.Done<List<Outcome<String>>> done
-                        ? done.value()
-                        : refused(outcome.error(), found.size()));
+    private List<Outcome<String>> decide(MirrorLink wanted, List<RemoteTopic> found, boolean existing) {
+        Outcome<List<Outcome<String>>> outcome = await(metadata.submit(state -> {
+            Decision<Outcome<MirrorLink>> linked = decisions.link(state, wanted, random);
+            if (linked.reply() instanceof Outcome.Refused<MirrorLink> refused) {
+                return new Decision<>(List.of(), refused(refused.error(), found.size()));
+            }
+            ClusterState then = state.apply(linked.changes());
+            List<SourceTopic> topics = sourceTopics(found);
+            List<Outcome<String>> decided =
+                    decisions.mirror(then, wanted.name(), topics, existing).reply();
+            return new Decision<>(
+                    List.of(), existing ? decided : withoutAbsent(then.image(), wanted.name(), topics, decided));
+        }));
+        return outcome.fold(topics -> topics, error -> refused(error, found.size()));
     }
 
     private static List<Outcome<String>> withoutAbsent(
@@ -200,13 +198,13 @@ public final class LinkPlans {
     /** The ACLs and quotas of a source. Immutable. */
     public record AclsAndQuotas(List<AclEntry> acls, List<QuotaChange> quotas) {}
 
-    /** Fetches the source's ACLs and quotas, as requested. Changes nothing. */
-    public Future<AclsAndQuotas> fetchAclsAndQuotas(MirrorLink wanted, boolean rules, boolean quotas) {
-        MirrorSource source = open.openForPreview(wanted);
-        Future<List<AclEntry>> allowed = rules ? source.acls() : Future.succeededFuture(List.of());
-        Future<List<QuotaChange>> limited = quotas ? source.quotas() : Future.succeededFuture(List.of());
-        return Future.all(allowed, limited)
-                .map(all -> new AclsAndQuotas(allowed.result(), limited.result()))
-                .onComplete(done -> source.close());
+    /** Fetches the source's ACLs and quotas, as requested. */
+    AclsAndQuotas fetchAclsAndQuotas(MirrorLink wanted, boolean rules, boolean quotas) {
+        try (MirrorSource source = open.openForPreview(wanted)) {
+            Future<List<AclEntry>> allowed = rules ? source.acls() : Future.succeededFuture(List.of());
+            Future<List<QuotaChange>> limited = quotas ? source.quotas() : Future.succeededFuture(List.of());
+            await(Future.all(allowed, limited));
+            return new AclsAndQuotas(allowed.result(), limited.result());
+        }
     }
 }

@@ -1,13 +1,18 @@
 package io.millrace.feature.mirror.runtime;
 
+import static io.millrace.common.concurrent.UseCases.await;
+import static io.millrace.common.concurrent.UseCases.rejectIf;
+import static io.millrace.common.concurrent.UseCases.require;
+
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.common.concurrent.UseCases;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.group.service.ShareStateCopy;
+import io.millrace.feature.mirror.compare.Report;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
-import io.millrace.feature.mirror.controller.MirroredSchedules;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -23,10 +28,9 @@ import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -50,7 +54,7 @@ public final class MirrorService {
     private final RandomGenerator random;
     private final OpenLinks open;
     private final LinkPlans plans;
-    private final SourceComparisons comparisons;
+    private final Promotion promotion;
     private final MirrorTopicReconciler topics;
     private final LinkSyncTasks rounds;
     private final MirrorVerifier verifier;
@@ -90,12 +94,12 @@ public final class MirrorService {
         this.open = open;
         this.positionsTopic = ports.offsetsTopic();
         this.plans = new LinkPlans(open, cluster, metadata, decisions, random, ports.logs());
-        this.comparisons = new SourceComparisons(vertx, open, cluster, ports.logs());
         this.topics = new MirrorTopicReconciler(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
-        LedPartitions led = new LedPartitions(vertx, nodeId, ports.directory());
+        LedPartitions led = new LedPartitions(context, nodeId, ports.directory());
         LocalGroups groups = new LocalGroups(nodeId, cluster, ports.groups(), ports.shares(), ports.shareStates());
         this.rounds = new LinkSyncTasks(ports, open, topics, led, groups);
         this.verifier = new MirrorVerifier(ports, open, rounds, led, groups);
+        this.promotion = new Promotion(ports, open, verifier);
         this.reversal = new ReversePreparation(ports, open, plans, led, groups);
         this.transactions = new OpenTransactions(nodeId, ports.directory(), ports.markers());
     }
@@ -133,14 +137,8 @@ public final class MirrorService {
 
     // ---- admin operations
 
-    /** Returns the link planner. */
-    public LinkPlans plans() {
-        return plans;
-    }
-
-    /** Returns the comparisons that find unmirrored records. */
-    public SourceComparisons comparisons() {
-        return comparisons;
+    public Promotion promotion() {
+        return promotion;
     }
 
     public MirrorVerifier verifier() {
@@ -162,48 +160,82 @@ public final class MirrorService {
     }
 
     /**
-     * Creates or changes a link. Its topics are mirrored asynchronously.
-     *
-     * @param existing whether existing topics with the same topic IDs become mirror topics
+     * The steps that make existing topics with the same topic IDs mirror topics. Each runs its part of {@link ReversePreparation} on every
+     * broker, and adds up the reports.
      */
-    public Future<Outcome<MirrorLink>> link(MirrorLink wanted, boolean existing) {
-        return metadata.submit(state -> decisions.link(state, wanted, random))
-                .map(Outcome::flatten)
-                .compose(outcome -> outcome instanceof Outcome.Done<MirrorLink> done && existing
-                        ? turn(done.value()).map(outcome)
-                        : Future.succeededFuture(outcome));
+    public record Reversal(Supplier<Future<Report>> verifySharedRecords, Supplier<Future<Report>> rewindGroups) {}
+
+    /** Creates or changes a link. Its topics are mirrored asynchronously. */
+    public Future<Outcome<LinkPlans.Plan>> link(
+            MirrorLink wanted, boolean withAcls, boolean withQuotas, Optional<Reversal> existing, boolean dryRun) {
+        return UseCases.attempt(vertx, () -> {
+            LinkPlans.AclsAndQuotas limits = plans.fetchAclsAndQuotas(wanted, withAcls, withQuotas);
+            LinkPlans.Plan plan = plans.plan(wanted, existing.isPresent(), limits);
+            if (existing.isPresent()) {
+                // The plan's count of truncated records holds only if this passes.
+                Report shared = await(existing.get().verifySharedRecords().get());
+                rejectIf(shared.error(
+                        "Nothing was changed, because the logs here could not be verified as a copy of those at the new"
+                                + " source. If this is the cluster that took over, reverse the other one instead. Otherwise exclude"
+                                + " each topic that differs, or delete it here once its records are safe elsewhere:",
+                        " "));
+            }
+            if (dryRun) {
+                return plan;
+            }
+            if (existing.isPresent()) {
+                Report rewound = await(existing.get().rewindGroups().get());
+                rejectIf(rewound.error(
+                        "No topic was changed, because not all committed offsets could be replaced:", " "));
+            }
+            importAclsAndQuotas(limits);
+            // The link is created last, so its existence implies that all other steps succeeded.
+            MirrorLink link = withAcls ? wanted.with(wanted.options().withAcls(Set.copyOf(limits.acls()))) : wanted;
+            MirrorLink created = require(metadata.submit(state -> decisions.link(state, link, random))
+                    .map(Outcome::flatten));
+            if (existing.isPresent()) {
+                turn(created);
+            }
+            return plan;
+        });
     }
 
-    private Future<?> turn(MirrorLink link) {
-        MirrorSource source = open.openForPreview(link);
-        return source.topics(link.topics()::matches)
-                .compose(found -> metadata.submit(
-                        state -> decisions.mirror(state, link.name(), LinkPlans.sourceTopics(found), true)))
-                .compose(LocalGroups::require)
-                .compose(turned -> source.groupConfigs(link.groups()::matches))
-                .compose(configs -> metadata.submit(
-                        state -> decisions.configSync().syncGroups(state, configs.found(), (group, key) -> true)))
-                .compose(LocalGroups::require)
-                .onComplete(done -> source.close());
+    private void turn(MirrorLink link) {
+        try (MirrorSource source = open.openForPreview(link)) {
+            var found = LinkPlans.sourceTopics(await(source.topics(link.topics()::matches)));
+            await(metadata.submit(state -> decisions.mirror(state, link.name(), found, true))
+                    .compose(LocalGroups::require));
+            var configs = await(source.groupConfigs(link.groups()::matches)).found();
+            await(metadata.submit(state -> decisions.configSync().syncGroups(state, configs, (group, key) -> true))
+                    .compose(LocalGroups::require));
+        }
     }
 
-    /** Imports ACLs and quotas. Existing ACLs are kept; quotas for the same clients are replaced. */
-    public Future<Outcome<Integer>> importAclsAndQuotas(LinkPlans.AclsAndQuotas limits) {
-        Future<Outcome<Integer>> nothing = Future.succeededFuture(Outcome.done(0));
-        Future<Outcome<Integer>> ruled =
-                limits.acls().isEmpty() ? nothing : metadata.submit(state -> AclDecisions.add(state, limits.acls()));
-        return ruled.compose(outcome -> outcome instanceof Outcome.Done<Integer>
-                        && !limits.quotas().isEmpty()
-                ? metadata.submit(state -> QuotaDecisions.alter(state, limits.quotas()))
-                        .map(limited -> limited.map(done -> limits.quotas().size()))
-                : Future.succeededFuture(outcome));
+    /** Existing ACLs are kept; quotas for the same clients are replaced. */
+    private void importAclsAndQuotas(LinkPlans.AclsAndQuotas limits) {
+        if (!limits.acls().isEmpty()) {
+            require(metadata.submit(state -> AclDecisions.add(state, limits.acls())));
+        }
+        if (!limits.quotas().isEmpty()) {
+            require(metadata.submit(state -> QuotaDecisions.alter(state, limits.quotas())));
+        }
     }
 
-    /** Changes an existing link. */
-    public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change, boolean dryRun) {
-        return (dryRun ? new DryRunMetadata(metadata) : metadata)
-                .submit(state -> MirrorDecisions.update(state, name, change))
-                .map(Outcome::flatten);
+    /** Changes an existing link. New source configs are tested before they are stored. */
+    public Future<Outcome<MirrorLink>> update(MirrorLink before, UnaryOperator<MirrorLink> change, boolean dryRun) {
+        return UseCases.attempt(vertx, () -> {
+            MirrorLink after = change.apply(before);
+            if (!after.source().equals(before.source())) {
+                plans.requireSameCluster(after);
+            }
+            if (after.options().syncsAcls() && !before.options().syncsAcls()) {
+                // The sync creates the ACLs. This only checks that they can be read.
+                plans.fetchAclsAndQuotas(after, true, false);
+            }
+            MetadataCommands commands = dryRun ? new DryRunMetadata(metadata) : metadata;
+            return require(commands.submit(state -> MirrorDecisions.update(state, before.name(), change))
+                    .map(Outcome::flatten));
+        });
     }
 
     /** Deletes a link that no longer mirrors any topic. */
@@ -211,15 +243,5 @@ public final class MirrorService {
         return (dryRun ? new DryRunMetadata(metadata) : metadata)
                 .submit(state -> decisions.unlink(state, name))
                 .map(Outcome::flatten);
-    }
-
-    /** Returns why these topics of a link cannot be promoted without others. */
-    public Optional<String> promotionError(String link, Predicate<String> names) {
-        return MirroredSchedules.promotionError(cluster.image(), link, names);
-    }
-
-    /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */
-    public Future<Outcome<List<String>>> promote(String link, Predicate<String> names) {
-        return metadata.submit(state -> MirrorDecisions.promote(state, link, names));
     }
 }

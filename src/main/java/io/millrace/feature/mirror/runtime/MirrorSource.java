@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * The source cluster of one link. Implementations must be thread-safe. Futures complete on the caller's context and
  * fail with a {@link MirrorSourceException} that has a human-readable message.
  */
-public interface MirrorSource {
+public interface MirrorSource extends AutoCloseable {
     /** Returns the topics that match a filter, excluding internal topics. */
     Future<List<RemoteTopic>> topics(Predicate<String> names);
 
@@ -95,6 +95,7 @@ public interface MirrorSource {
     boolean isClosed();
 
     /** Closes all connections. */
+    @Override
     void close();
 
     /**

@@ -1,6 +1,9 @@
 package io.millrace.feature.mirror.runtime;
 
+import static io.millrace.common.concurrent.UseCases.await;
+
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.UseCases;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.ShareStateCopy.Mode;
@@ -16,6 +19,7 @@ import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * are idempotent. Stateless and thread-safe.
  */
 public final class ReversePreparation {
+    private final Vertx vertx;
     private final OpenLinks open;
     private final ClusterView cluster;
     private final LogViews logs;
@@ -40,6 +45,7 @@ public final class ReversePreparation {
 
     ReversePreparation(
             MirrorService.Dependencies ports, OpenLinks open, LinkPlans plans, LedPartitions led, LocalGroups groups) {
+        this.vertx = ports.vertx();
         this.open = open;
         this.cluster = ports.cluster();
         this.logs = ports.logs();
@@ -59,12 +65,11 @@ public final class ReversePreparation {
                     .distinct()
                     .flatMap(topic -> cluster.image().topic(topic).stream())
                     .toList());
-            return source.leaderEpochs(topicPartitions(partitions)).compose(epochs -> {
-                List<Difference> newer = partitions.stream()
-                        .flatMap(hosted -> newerRecords(hosted, epochs.get(hosted.topicPartition())).stream())
-                        .toList();
-                return newer.isEmpty() ? compareShared(source, partitions, diverging) : Future.succeededFuture(newer);
-            });
+            Map<TopicPartition, Integer> epochs = await(source.leaderEpochs(topicPartitions(partitions)));
+            List<Difference> newer = partitions.stream()
+                    .flatMap(hosted -> newerRecords(hosted, epochs.get(hosted.topicPartition())).stream())
+                    .toList();
+            return newer.isEmpty() ? compareShared(source, partitions, diverging) : newer;
         });
     }
 
@@ -80,22 +85,21 @@ public final class ReversePreparation {
                                 + " in a leader epoch that the source has not reached, as happens after a cut-over."));
     }
 
-    private Future<List<Difference>> compareShared(
+    private List<Difference> compareShared(
             MirrorSource source, List<HostedPartition> partitions, Map<TopicPartition, OffsetRange> diverging) {
-        return source.logStartOffsets(topicPartitions(partitions)).compose(starts -> {
-            Map<HostedPartition, OffsetRange> ranges = new HashMap<>();
-            Map<TopicPartition, OffsetRange> named = new HashMap<>();
-            for (HostedPartition hosted : partitions) {
-                TopicPartition partition = hosted.topicPartition();
-                OffsetRange range = LedPartitions.tail(
-                        hosted,
-                        starts.getOrDefault(partition, 0L),
-                        Objects.requireNonNull(diverging.get(partition)).start());
-                ranges.put(hosted, range);
-                named.put(partition, range);
-            }
-            return source.checksums(named).compose(checksums -> led.compare(ranges, checksums));
-        });
+        Map<TopicPartition, Long> starts = await(source.logStartOffsets(topicPartitions(partitions)));
+        Map<HostedPartition, OffsetRange> ranges = new HashMap<>();
+        Map<TopicPartition, OffsetRange> named = new HashMap<>();
+        for (HostedPartition hosted : partitions) {
+            TopicPartition partition = hosted.topicPartition();
+            OffsetRange range = LedPartitions.tail(
+                    hosted,
+                    starts.getOrDefault(partition, 0L),
+                    Objects.requireNonNull(diverging.get(partition)).start());
+            ranges.put(hosted, range);
+            named.put(partition, range);
+        }
+        return await(led.compare(ranges, await(source.checksums(named))));
     }
 
     private static List<TopicPartition> topicPartitions(List<HostedPartition> partitions) {
@@ -107,37 +111,24 @@ public final class ReversePreparation {
      * to be truncated. A group that the source does not know continues where the logs diverge.
      */
     public Future<Report> rewindGroups(MirrorLink link) {
-        return withDivergence(
-                link,
-                (source, ofTopics) -> groups.list()
-                        .compose(local -> source.groups()
-                                .compose(found -> source.offsets(groups.mirroredHere(link, found)))
-                                .compose(offsets -> {
-                                    Map<TopicPartition, OffsetRange> diverging = withViews(ofTopics);
-                                    List<Difference> differences = new ArrayList<>();
-                                    Future<Boolean> all = Future.succeededFuture(true);
-                                    for (RemoteGroup group : local) {
-                                        Map<TopicPartition, RemoteOffset> there =
-                                                offsets.found().getOrDefault(group.id(), Map.of());
-                                        all = all.compose(
-                                                        done -> rewindStates(group, source, there.keySet(), diverging))
-                                                .compose(isEmpty -> isEmpty
-                                                        ? groups.read(group)
-                                                                .compose(here -> groups.write(
-                                                                        group, rewound(here, there, diverging)))
-                                                        : Future.succeededFuture(false))
-                                                .onSuccess(stored -> {
-                                                    if (!stored) {
-                                                        differences.add(
-                                                                Difference.different(
-                                                                        Check.OFFSETS,
-                                                                        "Group " + group.id()
-                                                                                + " is ahead of the new source and has members here. Stop them first."));
-                                                    }
-                                                });
-                                    }
-                                    return all.map(differences);
-                                })));
+        return withDivergence(link, (source, ofTopics) -> {
+            List<RemoteGroup> local = await(groups.list());
+            var offsets = await(source.offsets(groups.mirroredHere(link, await(source.groups()))));
+            Map<TopicPartition, OffsetRange> diverging = withViews(ofTopics);
+            List<Difference> differences = new ArrayList<>();
+            for (RemoteGroup group : local) {
+                Map<TopicPartition, RemoteOffset> there = offsets.found().getOrDefault(group.id(), Map.of());
+                boolean stored = rewindStates(group, source, there.keySet(), diverging)
+                        && await(groups.write(group, rewound(await(groups.read(group)), there, diverging)));
+                if (!stored) {
+                    differences.add(Difference.different(
+                            Check.OFFSETS,
+                            "Group " + group.id()
+                                    + " is ahead of the new source and has members here. Stop them first."));
+                }
+            }
+            return differences;
+        });
     }
 
     /** A view loses the same offsets as its topic. */
@@ -154,22 +145,21 @@ public final class ReversePreparation {
     }
 
     /** Gives a share group the source's record states, and none for the truncated records. Returns false if it has members. */
-    private Future<Boolean> rewindStates(
+    private boolean rewindStates(
             RemoteGroup group,
             MirrorSource source,
             Set<TopicPartition> atSource,
             Map<TopicPartition, OffsetRange> diverging) {
         ShareStateSync states = groups.statesOf(group).orElse(null);
         if (states == null) {
-            return Future.succeededFuture(true);
+            return true;
         }
         Map<TopicPartition, Long> ends = new HashMap<>();
         diverging.forEach((partition, truncated) -> ends.put(partition, truncated.start()));
-        return states.apply(source, OffsetSync.endsOf(atSource, ends), Mode.REPLACE)
-                .compose(copied -> copied.values().stream()
-                                .anyMatch(applied -> applied.result() == Result.CONSUMED_HERE)
-                        ? Future.succeededFuture(false)
-                        : groups.read(group).compose(here -> states.truncate(OffsetSync.endsOf(here.keySet(), ends))));
+        var copied = await(states.apply(source, OffsetSync.endsOf(atSource, ends), Mode.REPLACE));
+        return copied.values().stream().noneMatch(applied -> applied.result() == Result.CONSUMED_HERE)
+                && await(states.truncate(
+                        OffsetSync.endsOf(await(groups.read(group)).keySet(), ends)));
     }
 
     private static Map<TopicPartition, RemoteOffset> rewound(
@@ -191,14 +181,13 @@ public final class ReversePreparation {
     }
 
     private Future<Report> withDivergence(
-            MirrorLink link,
-            BiFunction<MirrorSource, Map<TopicPartition, OffsetRange>, Future<List<Difference>>> step) {
-        MirrorSource source = open.openForPreview(link);
-        Future<List<Difference>> done = plans.reversible(link, source)
-                .compose(topics -> DivergentRecords.find(cluster.image(), topics, logs, source))
-                .compose(diverging -> diverging.isEmpty() ? MirrorVerifier.none() : step.apply(source, diverging));
-        return MirrorVerifier.orUnknown(Check.RECORDS, done)
-                .map(differences -> Report.of(0, 0, differences))
-                .onComplete(closing -> source.close());
+            MirrorLink link, BiFunction<MirrorSource, Map<TopicPartition, OffsetRange>, List<Difference>> step) {
+        return UseCases.run(vertx, () -> {
+            try (MirrorSource source = open.openForPreview(link)) {
+                List<String> topics = plans.reversible(link, source);
+                var diverging = await(DivergentRecords.find(cluster.image(), topics, logs, source));
+                return diverging.isEmpty() ? Report.EMPTY : Report.of(0, 0, step.apply(source, diverging));
+            }
+        });
     }
 }
