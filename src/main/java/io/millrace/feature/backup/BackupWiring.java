@@ -5,9 +5,10 @@ import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.backup.http.BackupResource;
 import io.millrace.feature.backup.restore.ExpiryHold;
+import io.millrace.feature.backup.source.BackupCoordinator;
 import io.millrace.feature.backup.source.BackupMonitor;
-import io.millrace.feature.backup.source.BackupResource;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LastBackup;
@@ -38,11 +39,11 @@ final class BackupWiring implements BrokerFeature {
 
     @Override
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
-        BackupResource resource =
-                new BackupResource(context, http.peers(), http.services().disks(), monitor);
-        context.broker().steps().doneAsync("backups", resource::stop);
-        TimedWait.await("the handlers of backup requests to start", resource.serve());
-        resource.addTo(routes);
+        BackupCoordinator coordinator =
+                new BackupCoordinator(context, http.peers(), http.services().disks(), monitor);
+        context.broker().steps().doneAsync("backups", coordinator::stop);
+        TimedWait.await("the handlers of backup requests to start", coordinator.serve());
+        new BackupResource(coordinator, context.broker().config().superUsers()).addTo(routes);
         hold.addTo(routes, http.mutatingServices().metadata());
     }
 

@@ -12,7 +12,7 @@ import io.millrace.common.file.FreeSpace;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.feature.backup.restore.Placement;
-import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.source.BackupCoordinator;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
@@ -288,7 +288,7 @@ public final class BackupCommand implements Callable<Integer> {
     private void tryOtherReplicas(SnapshotListing listing, Corruption corruption) {
         List<String> added = new ArrayList<>();
         for (Corruption.Finding found : corruption.findings()) {
-            if (corrupt.putIfAbsent(BackupResource.replicaName(found.log(), found.broker()), found) == null) {
+            if (corrupt.putIfAbsent(BackupCoordinator.replicaName(found.log(), found.broker()), found) == null) {
                 added.add(found.describe());
             }
         }

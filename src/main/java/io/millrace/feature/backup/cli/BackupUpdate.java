@@ -3,7 +3,7 @@ package io.millrace.feature.backup.cli;
 import io.millrace.common.Clock;
 import io.millrace.common.file.FreeSpace;
 import io.millrace.common.text.Amounts;
-import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.http.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;

@@ -1,6 +1,6 @@
 package io.millrace.feature.backup.cli;
 
-import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.source.BackupCoordinator;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 
 /** Downloads the ends of files in order. The next parts are in transit while one is written, also those of the next files. Confined to its command. */
 final class ReadAhead implements AutoCloseable {
-    private static final int MAX_PARTS = 2 * BackupResource.CONCURRENT_READS;
+    private static final int MAX_PARTS = 2 * BackupCoordinator.CONCURRENT_READS;
 
     /** The bytes of a snapshot's file from a position on. */
     record Range(int file, long start, long endExclusive) {}
@@ -27,13 +27,13 @@ final class ReadAhead implements AutoCloseable {
     private final RemoteSnapshot snapshot;
     private final Deque<Range> unrequested = new ArrayDeque<>();
     private final Deque<Part> requested = new ArrayDeque<>();
-    private final ExecutorService threads = Executors.newFixedThreadPool(BackupResource.CONCURRENT_READS);
+    private final ExecutorService threads = Executors.newFixedThreadPool(BackupCoordinator.CONCURRENT_READS);
 
     ReadAhead(RemoteSnapshot snapshot, List<Range> ranges) {
         this.snapshot = snapshot;
         ranges.stream().filter(range -> range.start < range.endExclusive).forEach(unrequested::add);
         while (requested.size() < MAX_PARTS && !unrequested.isEmpty()) {
-            requestNext(new byte[BackupResource.MAX_READ_BYTES]);
+            requestNext(new byte[BackupCoordinator.MAX_READ_BYTES]);
         }
     }
 

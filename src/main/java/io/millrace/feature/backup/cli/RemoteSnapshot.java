@@ -2,7 +2,7 @@ package io.millrace.feature.backup.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.http.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;

@@ -62,10 +62,7 @@ final class Assembly {
     private final Map<String, Integer> keptSources = new HashMap<>();
 
     /** Where a file of the listing is: the broker, and the index in its part. */
-    record Location(int broker, int index, BackupMessages.File file) {}
-
-    /** A backup in progress. Immutable. */
-    record Backup(SnapshotListing listing, List<Location> locations, Set<Integer> brokers, boolean hasSecrets) {}
+    private record Location(int broker, int index, BackupMessages.File file) {}
 
     Assembly(BrokerContext broker, LocalSnapshots local, SnapshotCapture own, Map<Integer, Part> parts) {
         this.broker = broker;
@@ -77,7 +74,7 @@ final class Assembly {
     }
 
     /** @param confirmed metadata that was current after the instant */
-    Outcome<Backup> run(String id, ClusterImage confirmed, boolean withSecrets, Set<String> corrupt)
+    Outcome<RunningBackup> run(String id, ClusterImage confirmed, boolean withSecrets, Set<String> corrupt)
             throws IOException {
         Optional<String> change = addLogs(confirmed, corrupt);
         if (change.isPresent()) {
@@ -110,7 +107,11 @@ final class Assembly {
                         .toList(),
                 disks(),
                 omissions);
-        Backup backup = new Backup(listing, locations, Set.copyOf(parts.keySet()), hasSecrets && withSecrets);
+        RunningBackup backup = new RunningBackup(
+                listing,
+                locations.stream().map(Location::index).toList(),
+                Set.copyOf(parts.keySet()),
+                hasSecrets && withSecrets);
         own.snapshot().coordinate(backup);
         return Outcome.done(backup);
     }

@@ -27,7 +27,7 @@ final class BackupMessages {
         END
     }
 
-    /** @param corrupt the {@linkplain BackupResource#replicaName replicas} to avoid */
+    /** @param corrupt the {@linkplain BackupCoordinator#replicaName replicas} to avoid */
     record Step(String id, Phase phase, Set<String> corrupt) {}
 
     /** @param file an index in the {@link Part#files} of the broker */

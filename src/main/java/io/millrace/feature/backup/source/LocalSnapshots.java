@@ -166,12 +166,12 @@ final class LocalSnapshots {
     }
 
     /** Returns a backup that this broker coordinates, and counts that as a use. */
-    Future<Optional<Assembly.Backup>> coordinated(String id) {
+    Future<Optional<RunningBackup>> coordinated(String id) {
         return with(id, capture -> Outcome.done(capture.snapshot().coordinated()))
                 .map(found -> found.fold(backup -> backup, gone -> Optional.empty()));
     }
 
-    Future<List<Assembly.Backup>> coordinated() {
+    Future<List<RunningBackup>> coordinated() {
         return lane.run(() -> captures.values().stream()
                 .flatMap(capture -> capture.snapshot().coordinated().stream())
                 .toList());
@@ -255,13 +255,13 @@ final class LocalSnapshots {
                 buffers.release(bytes);
             }
             return read.map(done ->
-                    ApiReply.of(200, BackupResource.BINARY, BorrowedBody.of(bytes, () -> buffers.release(bytes))));
+                    ApiReply.of(200, BackupCoordinator.BINARY, BorrowedBody.of(bytes, () -> buffers.release(bytes))));
         });
     }
 
     private Outcome<Long> checksum(SnapshotCapture capture, Range range) {
         CRC32C crc = new CRC32C();
-        ByteBuffer window = ByteBuffer.allocate(Math.min(range.length(), BackupResource.MAX_READ_BYTES));
+        ByteBuffer window = ByteBuffer.allocate(Math.min(range.length(), BackupCoordinator.MAX_READ_BYTES));
         return capture.snapshot()
                 .read(range, broker.scheduler().budget(), window, crc::update)
                 .map(done -> crc.getValue());

@@ -33,7 +33,7 @@ final class Snapshot {
     record Entry(String name, Path location, SnapshotFile file) {}
 
     private final List<Entry> entries = new ArrayList<>();
-    private Optional<Assembly.Backup> coordinated = Optional.empty();
+    private Optional<RunningBackup> coordinated = Optional.empty();
     private long lastUsedMs;
 
     List<Entry> entries() {
@@ -70,11 +70,11 @@ final class Snapshot {
     }
 
     /** Returns the whole backup, if this broker coordinates it. */
-    Optional<Assembly.Backup> coordinated() {
+    Optional<RunningBackup> coordinated() {
         return coordinated;
     }
 
-    void coordinate(Assembly.Backup backup) {
+    void coordinate(RunningBackup backup) {
         coordinated = Optional.of(backup);
     }
 

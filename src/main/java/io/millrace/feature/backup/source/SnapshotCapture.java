@@ -49,9 +49,9 @@ final class SnapshotCapture {
     /** Returns the broker whose replica is backed up: the leader, or another in-sync one if that is corrupt. */
     static int sourceOf(String topic, PartitionRegistration partition, Set<String> corrupt) {
         String log = topic + "-" + partition.partition();
-        return corrupt.contains(BackupResource.replicaName(log, partition.leader()))
+        return corrupt.contains(BackupCoordinator.replicaName(log, partition.leader()))
                 ? partition.isr().stream()
-                        .filter(node -> !corrupt.contains(BackupResource.replicaName(log, node)))
+                        .filter(node -> !corrupt.contains(BackupCoordinator.replicaName(log, node)))
                         .findFirst()
                         .orElse(partition.leader())
                 : partition.leader();

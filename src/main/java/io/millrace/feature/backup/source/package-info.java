@@ -1,4 +1,4 @@
-/** The broker's side of a backup: snapshots of its data, the routes that serve them, and the alert. */
+/** The broker's side of a backup: snapshots of its data, their coordination across brokers, and the alert. */
 @NullMarked
 package io.millrace.feature.backup.source;
 
