@@ -139,6 +139,28 @@ class MirrorOfMillraceTest {
     }
 
     @Test
+    void keepsItsSourceIfANewAddressBelongsToAnotherCluster() throws Exception {
+        try (HttpNode east = HttpNode.start(dir.resolve("east"));
+                HttpNode north = HttpNode.start(dir.resolve("north"));
+                HttpNode west = HttpNode.start(dir.resolve("west"))) {
+            east.http().createTopic("orders", 1);
+            north.http().createTopic("orders", 1);
+            east.http().produceNumbers("orders", 0, 5);
+            link(west, east, false);
+            awaitEnd(west, 5);
+            String update = JsonObject.of("source", JsonObject.of("bootstrap.servers", north.bootstrap()))
+                    .encode();
+
+            HttpProbe.Answer rejected = west.http().send("PATCH", "/admin/mirrors/other", "application/json", update);
+
+            assertThat(rejected.status()).isEqualTo(422);
+            assertThat(rejected.body()).contains("has none of the mirrored topics, such as orders,");
+            east.http().produceNumbers("orders", 5, 10);
+            awaitEnd(west, 10);
+        }
+    }
+
+    @Test
     void takesNotOverWhileProducersStillWriteToTheSource() throws Exception {
         try (HttpNode east = HttpNode.start(dir.resolve("east"));
                 HttpNode west = HttpNode.start(dir.resolve("west"))) {
