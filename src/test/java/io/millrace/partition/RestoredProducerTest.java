@@ -195,8 +195,8 @@ class RestoredProducerTest {
     }
 
     private String sendInTransaction(int sequence) {
-        ProduceTransaction transaction = new ProduceTransaction(
-                "payments", true, (_, _, onResult) -> onResult.accept(Optional.empty()));
+        ProduceTransaction transaction =
+                new ProduceTransaction("payments", true, (_, _, onResult) -> onResult.accept(Optional.empty()));
         AppendBatch request = AppendBatch.inTransaction(stepped.context, 1, (short) 1, Long.MAX_VALUE, transaction);
         replica.append(request, 0, transactional(sequence));
         stepped.settle();
