@@ -51,7 +51,7 @@ public final class RetentionEffects {
 
             @Doc("What happens to the records, and when") String description) {}
 
-    /** What one broker has found. A broker that does not count its records omits {@code counted}. */
+    /** What one broker has found. */
     private record LocalLoss(String topic, String how, long records, long bytes, boolean counted, long laterRecords) {
         static LocalLoss of(TopicRegistration topic, String how, RecordAmount now, RecordAmount later) {
             return new LocalLoss(topic.name(), how, now.records(), now.bytes(), !now.estimated(), later.records());

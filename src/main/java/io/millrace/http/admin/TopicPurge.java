@@ -53,10 +53,10 @@ public record TopicPurge(
         int nodeId) {
     private static final String EMPTY_HERE = "topic-empty";
 
-    /** Has its own name, because a broker of the previous release would ignore the parameters and delete everything. */
+    /** Brokers of 1.0.0 send this name to delete only some of the records. */
     private static final String TRIM_HERE = "topic-trim";
 
-    /** Likewise, for a request with the end offsets of a plan. */
+    /** Has its own name, because a broker of 1.0.0 would ignore the end offsets of the plan and delete everything. */
     private static final String PLANNED_HERE = "topic-trim-planned";
 
     /** The offset before which the records of a partition are deleted. */

@@ -51,7 +51,7 @@ public final class TopicUsage {
 
             @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
-    /** A broker that does not count its records omits {@code counted}. One of 1.0.0 omits {@code endOffsetSum}. */
+    /** A broker of 1.0.0 omits {@code endOffsetSum}. */
     private record LocalUse(
             long records,
             boolean counted,
