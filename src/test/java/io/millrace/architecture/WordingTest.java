@@ -22,8 +22,8 @@ class WordingTest {
             "/\\*.*?\\*/|//[^\\n]*|'(?:[^'\\\\]|\\\\.)++'|\"\"\"(.*?)\"\"\"|\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"",
             Pattern.DOTALL);
     private static final Pattern CONCATENATION = Pattern.compile("(?<!\\\\)\"\\s*\\n\\s*\\+ \"(?!\")");
-    /** Quoted field names and label values, routes, and the changelog's removed names. They cannot change. */
-    private static final Pattern API_NAME = Pattern.compile("\"\\w+\"|/admin/\\S+|`\\w+` \u2192");
+    /** Quoted field names and label values, and routes. They cannot change. */
+    private static final Pattern API_NAME = Pattern.compile("\"\\w+\"|/admin/\\S+");
 
     private static final List<String> TEXT_FILES = List.of(".md", ".js", ".html", ".json", ".yml", ".properties");
     private static final List<Phrase> PHRASES = phrases();
