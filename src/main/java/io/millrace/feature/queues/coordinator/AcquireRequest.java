@@ -6,8 +6,8 @@ import java.util.List;
  * A consumer's request to acquire records. Immutable.
  *
  * @param batches the batches read for it, in order, starting at {@link SharePartition#nextOffset}
- * @param maxRecords the maximum number of records, which a whole batch may exceed
- * @param exact whether batches are split to enforce {@code maxRecords} (KIP-1206)
+ * @param maxRecords the maximum number of records, which may be exceeded a little to complete a batch
+ * @param exact whether {@code maxRecords} is never exceeded (KIP-1206)
  * @param batchSize the record count after which a new range starts at the next batch boundary, so that records are
  *     acknowledged in manageable chunks
  */

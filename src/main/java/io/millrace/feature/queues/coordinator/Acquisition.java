@@ -13,6 +13,9 @@ import java.util.List;
 final class Acquisition {
     private static final int NOT_ISOLATED = -1;
 
+    /** To complete a batch, a consumer can get a quarter more than it asked for, or this many more. */
+    private static final int MIN_EXCESS = 16;
+
     private final SharePartition partition;
     private final AcquireRequest request;
     private final long nowMs;
@@ -39,7 +42,7 @@ final class Acquisition {
 
     List<AcquiredRun> run() {
         for (Batch batch : request.batches()) {
-            if (over || remainingCapacity(1) <= 0) {
+            if (over || capacity(0) <= 0) {
                 break;
             }
             for (Run<Delivery> free : partition.availableRuns(batch.first(), batch.last())) {
@@ -64,13 +67,10 @@ final class Acquisition {
         return acquired;
     }
 
-    /**
-     * Returns how many more records may be acquired. The limit is not enforced within a batch that is acquired whole.
-     */
-    private long remainingCapacity(long wanted) {
-        long byCount = request.maxRecords() - count;
-        long byLocks = partition.limits().maxLocks() - partition.lockCount();
-        return Math.min(wanted, Math.min(byCount, byLocks));
+    /** Returns how many more records may be acquired, if the consumer gets up to {@code excess} more than it asked for. */
+    private long capacity(long excess) {
+        return Math.min(
+                request.maxRecords() + excess - count, partition.limits().maxLocks() - partition.lockCount());
     }
 
     /**
@@ -98,7 +98,9 @@ final class Acquisition {
                     : limits.redeliverySize(free.value().rangeSize(), deliveries);
         }
         long size = Math.min(free.count(), left);
-        size = request.exact() ? remainingCapacity(size) : size;
+        if (size > capacity(request.exact() ? 0 : Math.max(MIN_EXCESS, request.maxRecords() / 4))) {
+            size = capacity(0);
+        }
         if (isolated != isolatedAs || size <= 0) {
             over = true;
             return;
