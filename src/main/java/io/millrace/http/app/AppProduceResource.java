@@ -35,6 +35,7 @@ import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.http.records.RecordSyntax;
 import io.millrace.http.records.RequestIdentity;
 import io.millrace.http.spec.Param;
+import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.delay.DelayHeaders;
 import io.millrace.log.record.delay.InvalidHeaderException;
 import io.millrace.metadata.TopicRegistration;
@@ -199,10 +200,13 @@ public final class AppProduceResource {
         }
     }
 
-    /** Such a job would fail only when a worker reaches it. A schedule topic has its own validation. */
+    /** Such a job would fail only when a worker reaches it, or run at the wrong time. A schedule topic has its own validation. */
     private static void requireValidDelays(List<IncomingRecord> records) {
         for (int index = 0; index < records.size(); index++) {
             try {
+                for (RecordHeader header : records.get(index).headers()) {
+                    DelayHeaders.rejectIgnoredByJobs(header.key());
+                }
                 DelayHeaders.jobDueMs(records.get(index).headers(), 0);
             } catch (InvalidHeaderException invalid) {
                 throw RecordSyntax.inRecord(

@@ -15,7 +15,6 @@ import io.millrace.log.record.delay.TimeText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,10 +28,10 @@ public final class ScheduleHeaders {
     /** Marks the broker's own records in a schedule topic. */
     public static final String PROGRESS = "__schedule.progress";
 
-    static final String ZONE = "deliver-zone";
+    static final String ZONE = DelayHeaders.ZONE;
     static final String PARTITION = ScheduleSettings.PARTITION_HEADER;
-    public static final String ID = "schedule-id";
-    static final String CANCEL = "schedule-cancel";
+    public static final String ID = DelayHeaders.ID;
+    static final String CANCEL = DelayHeaders.CANCEL;
 
     private static final Set<String> NAMES = Set.of(AT, AFTER, EVERY, CRON, ZONE, ID, CANCEL);
     private static final Pattern RESERVED = Pattern.compile("\\s*deliver[-_.]", Pattern.CASE_INSENSITIVE);
@@ -124,11 +123,7 @@ public final class ScheduleHeaders {
             throw new InvalidHeaderException(
                     "The header deliver-to is not supported. Create one schedule topic for each target.");
         }
-        String letters = name.strip()
-                .toLowerCase(Locale.ROOT)
-                .replace("-", "")
-                .replace("_", "")
-                .replace(".", "");
+        String letters = DelayHeaders.letters(name);
         for (String known :
                 letters.startsWith("deliver") || letters.startsWith("schedule") ? NAMES : Set.<String>of()) {
             if (known.replace("-", "").equals(letters)) {

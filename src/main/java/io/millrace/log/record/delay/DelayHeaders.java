@@ -1,5 +1,6 @@
 package io.millrace.log.record.delay;
 
+import io.millrace.common.text.NameSuggestions;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
@@ -7,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -19,6 +21,9 @@ public final class DelayHeaders {
     public static final String AFTER = "deliver-after";
     public static final String EVERY = "deliver-every";
     public static final String CRON = "deliver-cron";
+    public static final String ZONE = "deliver-zone";
+    public static final String ID = "schedule-id";
+    public static final String CANCEL = "schedule-cancel";
 
     /** Marks a DLQ record, whose other headers are those of its original. */
     public static final String DLQ_TOPIC = "__dlq.errors.topic";
@@ -53,6 +58,34 @@ public final class DelayHeaders {
                             + " work only on a schedule topic. To repeat a job, create one whose schedule.target is this topic.");
         }
         return startMs(values, timestampMs);
+    }
+
+    /** Rejects a header that seems to delay, move or cancel a job, and that a share group would ignore. */
+    public static void rejectIgnoredByJobs(String name) throws InvalidHeaderException {
+        if (name.equals(ID) || name.equals(CANCEL) || name.equals(ZONE)) {
+            throw new InvalidHeaderException(
+                    "The header " + name
+                            + " works only on a schedule topic. To move or cancel a job, send it to one whose schedule.target is this topic.");
+        }
+        if (!name.regionMatches(true, 0, "del", 0, 3) || appliesToJobs(name)) {
+            return;
+        }
+        String letters = letters(name);
+        for (String known : List.of(AFTER, AT, EVERY, CRON)) {
+            if (letters.equals(letters(known)) || NameSuggestions.isTypo(letters, letters(known))) {
+                throw new InvalidHeaderException("The header '" + name + "' is not recognized. Name it " + known
+                        + ", or less like it if it is not a delay.");
+            }
+        }
+    }
+
+    /** Returns a header's name without what a misspelling often changes. */
+    public static String letters(String name) {
+        return name.strip()
+                .toLowerCase(Locale.ROOT)
+                .replace("-", "")
+                .replace("_", "")
+                .replace(".", "");
     }
 
     /** Adds the text of a header, which must occur only once. */
