@@ -44,6 +44,7 @@ final class CodingRules {
             "feature.iceberg.replication.DataFileCleaner",
             "feature.iceberg.runtime.TableUpdater",
             "feature.mirror.runtime.RecordVerifier",
+            "feature.queues.StoredShareProgress",
             "feature.queues.dlq.DeadLetterWriter",
             "feature.queues.http.dlq.DeadLetterMonitor",
             "feature.queues.http.queue.QueueCountsResource",

@@ -71,7 +71,7 @@ final class QueuesWiring implements BrokerFeature {
         this.broker = context.broker();
         this.coordination = new ShareCoordination(broker, context.shardHosts(), context.controller());
         context.extensions().provide(ShareTimings.class, coordination.settings());
-        context.extensions().provide(ShareProgress.class, new StoredShareProgress(coordination));
+        context.extensions().provide(ShareProgress.class, new StoredShareProgress(coordination, broker.clock()));
         context.extensions().provide(ShareStateLifecycle.class, new ShareStateLifecycleHandler(coordination::states));
         context.extensions()
                 .provide(

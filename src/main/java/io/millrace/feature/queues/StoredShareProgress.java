@@ -1,5 +1,6 @@
 package io.millrace.feature.queues;
 
+import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.monitor.BlockingRecord;
@@ -14,8 +15,10 @@ import java.util.Optional;
 /** Reports the persisted state of share-partitions to the group monitor. Thread-safe because it has no mutable state. */
 final class StoredShareProgress implements ShareProgress {
     private final ShareCoordination coordination;
+    private final Clock clock;
 
-    StoredShareProgress(ShareCoordination coordination) {
+    StoredShareProgress(ShareCoordination coordination, Clock clock) {
+        this.clock = clock;
         this.coordination = coordination;
     }
 
@@ -47,7 +50,8 @@ final class StoredShareProgress implements ShareProgress {
                         blocking,
                         bound,
                         state.totals().done(),
-                        state.totals().failed());
+                        state.totals().failed(),
+                        state.hasExtendedLock(clock.nowMs()));
     }
 
     /** Jobs wait for a queue's first worker as they do for any later one. */

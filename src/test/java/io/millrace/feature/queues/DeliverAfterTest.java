@@ -169,15 +169,7 @@ class DeliverAfterTest {
             ProducerRecord<String, String> job = new ProducerRecord<>("copy", 0, sentMs, "key", "due");
             send(producer, withHeader(withHeader(job, "deliver-after", "1h"), "deliver-to", "door"));
         }
-        String receipt = Await.until(
-                        "the job arrives",
-                        Await.PATIENCE,
-                        () -> http.post(path("copy") + "/receive?wait_ms=500", "")
-                                .json()
-                                .getJsonArray("records", new JsonArray()),
-                        records -> !records.isEmpty())
-                .getJsonObject(0)
-                .getString("receipt");
+        String receipt = receive("copy").getString("receipt");
         http.post(
                 path("copy") + "/reject",
                 JsonObject.of("receipts", List.of(receipt)).encode());
@@ -203,7 +195,93 @@ class DeliverAfterTest {
         assertThat(http.send("POST", records, "application/json", "1", "Deliver-After", "1h")
                         .body())
                 .contains("header of the record");
+        assertThat(http.post(records + "?header=schedule-id=r1", "1").body()).contains("only on a schedule topic");
+        for (String misspelled :
+                List.of("deliver_after", "deliverAfter", "Deliver-After", "deliver-afer", "delivery-after")) {
+            assertThat(http.post(records + "?header=" + misspelled + "=1h", "1").body())
+                    .contains("Name it deliver-after");
+        }
         assertThat(counts("rejected")).containsEntry("waiting", 0);
+    }
+
+    @Test
+    void httpKeepsOtherHeadersThatStartLikeADelay() {
+        http.createTopic("similar", 1);
+
+        for (String name : List.of("deliver-to", "deliver-by", "delivered-at", "delivery-id", "schedule_id")) {
+            post("similar", "?header=" + name + "=door", name);
+        }
+
+        assertThat(counts("similar")).containsEntry("waiting", 5);
+    }
+
+    @Test
+    void aReleaseEndsDelaysOnlyIfItNamesThem() {
+        http.createTopic("hung", 1);
+        post("hung", "", "running");
+        post("hung", "?header=deliver-after=3d", "reminder");
+        receive("hung");
+        String release = "/admin/groups/hung/shares/release";
+        JsonObject partition = JsonObject.of("topic", "hung", "partition", 0);
+
+        assertThat(http.post(release, partition.encode()).json().getLong("released"))
+                .isEqualTo(1);
+        assertThat(counts("hung")).containsEntry("waiting", 1).containsEntry("delayed", 1);
+
+        String delayed = partition.put("delayed", true).encode();
+        assertThat(http.post(release + "?dry_run=true", delayed).json().getLong("released"))
+                .isEqualTo(1);
+        assertThat(counts("hung")).containsEntry("delayed", 1);
+        assertThat(http.post(release, delayed).json().getLong("released")).isEqualTo(1);
+        assertThat(counts("hung")).containsEntry("waiting", 2).containsEntry("delayed", 0);
+    }
+
+    @Test
+    void aRunningJobKeepsItsLockItsReceiptAndItsAttemptAcrossARestart() throws Exception {
+        http.createTopic("running", 1);
+        configure("running", JsonObject.of("share.ordering", "key"));
+        post("running", "?key=a", "accepted");
+        post("running", "?key=a", "next");
+        post("running", "?key=b", "released");
+        JsonObject accepted =
+                JsonObject.of("receipts", List.of(receive("running").getString("receipt")));
+        JsonObject released =
+                JsonObject.of("receipts", List.of(receive("running").getString("receipt")));
+        for (JsonObject job : List.of(accepted, released)) {
+            assertThat(http.post(
+                                    path("running") + "/extend",
+                                    job.copy().put("lock_ms", 600_000).encode())
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        node.close();
+        start(home);
+
+        Await.until(
+                "the receipt is accepted",
+                () -> http.post(path("running") + "/accept", accepted.encode()).status() == 200);
+        assertThat(counts("running")).containsEntry("locked", 1).containsEntry("done", 1);
+        assertThat(work("running", 1)).extracting(job -> job.getString("value")).containsExactly("next");
+        assertThat(http.post(
+                                path("running") + "/release",
+                                released.put("delay_ms", 0).encode())
+                        .status())
+                .isEqualTo(200);
+        assertThat(receive("running").getMap())
+                .containsEntry("value", "released")
+                .containsEntry("delivery_count", 2);
+    }
+
+    private static JsonObject receive(String queue) {
+        return Await.until(
+                        "a job arrives",
+                        Await.PATIENCE,
+                        () -> http.post(path(queue) + "/receive?wait_ms=500", "")
+                                .json()
+                                .getJsonArray("records", new JsonArray()),
+                        records -> !records.isEmpty())
+                .getJsonObject(0);
     }
 
     private static void configure(String queue, JsonObject configs) {

@@ -115,6 +115,10 @@ public record PartitionLag(
         return start.orElse(null) instanceof StartOffset.Shared shared ? shared.delayed() : 0;
     }
 
+    boolean hasExtendedLock() {
+        return start.orElse(null) instanceof StartOffset.Shared shared && shared.extended();
+    }
+
     Optional<String> bound() {
         return start.orElse(null) instanceof StartOffset.Shared shared ? shared.bound() : Optional.empty();
     }

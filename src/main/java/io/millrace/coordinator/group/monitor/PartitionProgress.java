@@ -73,8 +73,8 @@ final class PartitionProgress {
             advancesBehind = endOffsets[0] - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
             waitingSinceMs = NEVER;
         }
-        if (partition.delayed() > delayed) {
-            waitingSinceMs = NEVER; // Only a consumer that is working delays records.
+        if (partition.delayed() > delayed || partition.hasExtendedLock()) {
+            waitingSinceMs = NEVER; // Only a consumer that is working delays records or extends locks.
         }
         delayed = partition.delayed();
         consumed = next;

@@ -14,6 +14,7 @@ public sealed interface StartOffset {
      * @param bound a message that names the bound of the broker that holds back records, if one does
      * @param done the jobs that were accepted since the group started
      * @param failed the jobs that have failed since then, and were not redriven
+     * @param extended whether a worker keeps extending the lock of a job
      */
     record Shared(
             long offset,
@@ -22,10 +23,11 @@ public sealed interface StartOffset {
             Optional<BlockingRecord> blocking,
             Optional<String> bound,
             long done,
-            long failed)
+            long failed,
+            boolean extended)
             implements StartOffset {
         public Shared(long offset, long completed) {
-            this(offset, completed, 0, Optional.empty(), Optional.empty(), 0, 0);
+            this(offset, completed, 0, Optional.empty(), Optional.empty(), 0, 0, false);
         }
     }
 

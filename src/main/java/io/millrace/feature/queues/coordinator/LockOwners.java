@@ -14,7 +14,7 @@ public final class LockOwners {
         return PREFIX + Integer.toHexString(clientHash) + SEPARATOR + Long.toHexString(requestId);
     }
 
-    static boolean isRequest(String owner) {
+    public static boolean isRequest(String owner) {
         return owner.startsWith(PREFIX) && owner.indexOf(SEPARATOR) > 0;
     }
 

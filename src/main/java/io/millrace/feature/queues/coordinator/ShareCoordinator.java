@@ -29,8 +29,6 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     /** The size of a share partition without its group ID and runs. */
     private static final int SHARE_BYTES = 240;
 
-    private static final int RUN_BYTES = 120;
-
     /** The delayed runs that a snapshot lists, so that its cost does not depend on their number. */
     private static final int LISTED_DELAYS = 1_000;
 
@@ -106,7 +104,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
             decisionBuilder.respond(to, known.get().summary()); // A duplicate request; keep the progress made since.
             return;
         }
-        if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
+        if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, emptyHeapBytes(command.key()))) {
             decisionBuilder.reject(
                     to,
                     heap.reject(
@@ -275,11 +273,11 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
 
     private long heapBytes(ShareKey key) {
         StoredShare share = shares.get(key);
-        return share == null ? 0 : heapBytes(key, share.runCount()) + share.delayHeapBytes();
+        return share == null ? 0 : emptyHeapBytes(key) + share.heapBytes();
     }
 
-    private static long heapBytes(ShareKey key, int runs) {
-        return SHARE_BYTES + HeapSizes.of(key.groupId()) + (long) runs * RUN_BYTES;
+    private static long emptyHeapBytes(ShareKey key) {
+        return SHARE_BYTES + HeapSizes.of(key.groupId());
     }
 
     @Override

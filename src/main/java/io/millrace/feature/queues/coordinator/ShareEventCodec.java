@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  *    run       first, last offset int64 · state int8 · deliveries int16
  * </pre>
  *
- * <p>Millrace adds tagged fields, which Kafka and earlier versions skip. They then deliver delayed records at once, and the records
+ * <p>Millrace adds tagged fields, which Kafka and earlier versions skip. They then deliver delayed and locked records at once, and the records
  * from the unlisted offset on again, so they lose none. Stateless.
  *
  * <pre>
  *  run               tag 10000  due time int64
+ *  run               tag 10001  lock: owner string · end, longest remaining ms int64 · extended int8
  *  snapshot, update  tag 10000  done, failed int64
  *  snapshot          tag 10001  unlisted offset int64 · the runs from that offset on
  *  snapshot, update  tag 10002  the offset below which the log was compacted when the group started int64
@@ -37,6 +38,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
     private static final int VERSION = 0;
     private static final int COMPLETED_TAG = 0;
     private static final int DUE_TAG = 10_000;
+    private static final int LOCK_TAG = 10_001;
     private static final int TOTALS_TAG = 10_000;
     private static final int UNLISTED_TAG = 10_001;
     private static final int COMPACTED_TAG = 10_002;
@@ -105,8 +107,16 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
             if (run.isDelayed()) {
                 out.tagged(DUE_TAG, run.dueMs(), RecordWriter::writeLong);
             }
+            run.lock().ifPresent(lock -> out.tagged(LOCK_TAG, lock, ShareEventCodec::writeLock));
             out.end();
         });
+    }
+
+    private static void writeLock(RecordWriter out, StoredLock lock) {
+        out.writeString(lock.owner())
+                .writeLong(lock.untilMs())
+                .writeLong(lock.maxRemainingMs())
+                .writeByte(lock.extended() ? 1 : 0);
     }
 
     private static void writeCounts(RecordWriter value, long settledCount, Optional<ShareTotals> totals) {
@@ -177,8 +187,17 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         RecordState state = RecordState.of(body.readByte());
         int deliveries = body.readShort();
         long[] dueMs = {0};
-        body.endEachTagged(tag -> dueMs[0] = tag == DUE_TAG ? body.readLong() : dueMs[0]);
-        return new StoredRun(first, last, state, deliveries, dueMs[0]);
+        List<StoredLock> lock = new ArrayList<>(0);
+        body.endEachTagged(tag -> {
+            switch (tag) {
+                case DUE_TAG -> dueMs[0] = body.readLong();
+                case LOCK_TAG ->
+                    lock.add(new StoredLock(body.readString(), body.readLong(), body.readLong(), body.readByte() != 0));
+                default -> {}
+            }
+        });
+        return new StoredRun(
+                first, last, state, deliveries, dueMs[0], lock.stream().findFirst());
     }
 
     /** The runs and tagged fields with which both kinds of value end. */

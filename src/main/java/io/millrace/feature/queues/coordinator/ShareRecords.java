@@ -52,6 +52,8 @@ final class ShareRecords {
             if (run.value().state() == RecordState.ARCHIVING) {
                 boolean rejected = run.value().count() < maxDeliveries;
                 deliveryFailures.put(run.first(), run.last(), new DeliveryFailure(rejected, "", ""));
+            } else if (run.value().state() == RecordState.ACQUIRED) {
+                locks.add(run.value().untilMs(), run.count());
             }
         }
         advance();
@@ -70,6 +72,12 @@ final class ShareRecords {
         if (run.isDelayed()) {
             long dueMs = run.dueMs() == StoredRun.OVERDUE ? 0 : run.dueMs();
             putDelayed(first, run.last(), Delivery.released(run.deliveries(), dueMs, size));
+        } else if (run.lock().isPresent()) {
+            StoredLock lock = run.lock().get();
+            put(
+                    first,
+                    run.last(),
+                    new Delivery(RecordState.ACQUIRED, run.deliveries(), lock.owner(), lock.restoredUntilMs(), size));
         } else if (run.state() == RecordState.AVAILABLE && run.deliveries() > 0) {
             put(first, run.last(), Delivery.released(run.deliveries(), 0, size));
         } else {
@@ -77,7 +85,7 @@ final class ShareRecords {
         }
     }
 
-    /** Records that were acquired when the previous leader stopped have no persisted state. */
+    /** Records that were never delivered have no persisted state. */
     private void fillGaps() {
         long expected = startOffset;
         for (Run<Delivery> run : runs.all()) {
@@ -179,10 +187,12 @@ final class ShareRecords {
         }
     }
 
-    /** Locks a run for a member. */
+    /** Locks a run for a member, or extends its lock. The member must not learn of it before it is persisted. */
     void lock(Run<Delivery> run, int deliveries, String memberId, long untilMs) {
         put(run.first(), run.last(), run.value().acquiredBy(memberId, deliveries, untilMs));
         locks.add(untilMs, run.count());
+        StoredLock lock = StoredLock.of(memberId, untilMs, run.value().belongsTo(memberId));
+        changes.add(new StoredRun(run.first(), run.last(), RecordState.AVAILABLE, deliveries, 0, Optional.of(lock)));
     }
 
     /** Records that these offsets were delivered as one range, for those that are delivered for the first time. */

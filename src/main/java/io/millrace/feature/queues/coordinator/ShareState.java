@@ -46,6 +46,13 @@ public record ShareState(
                                         && run.state().isTerminal()));
     }
 
+    /** Returns whether a worker has extended a lock that has not expired at a wall-clock time. */
+    public boolean hasExtendedLock(long nowMs) {
+        return runs.stream()
+                .flatMap(run -> run.lock().stream())
+                .anyMatch(lock -> lock.extended() && lock.untilMs() > nowMs);
+    }
+
     /** Creates a state with only the fields that Kafka has. */
     public ShareState(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> runs) {
         this(stateEpoch, leaderEpoch, startOffset, settledCount, runs, ShareTotals.ZERO, ALL_LISTED, 0);

@@ -4,12 +4,16 @@ import io.millrace.common.file.Pages;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one share partition as built from its snapshot and update records. Owned by {@link ShareCoordinator}. */
 final class StoredShare {
     /** The delayed runs in one record or response, which is then about 300 KB. */
     private static final int DELAYS_PER_PAGE = 10_000;
+
+    private static final int RUN_BYTES = 120;
+    private static final int LOCKED_RUN_BYTES = 260;
 
     private static final PersistedState COMPLETED = PersistedState.of(Delivery.COMPLETED);
 
@@ -19,6 +23,7 @@ final class StoredShare {
     /** Null until it is needed, because most partitions have no delays. */
     private @Nullable DelayedRuns delays;
 
+    private boolean mayHaveLocks;
     private int snapshotNumber;
     private int updatesSinceSnapshot;
     private int stateEpoch;
@@ -31,13 +36,13 @@ final class StoredShare {
     private long checkpointOffset;
 
     /** The persisted state of a record. */
-    private record PersistedState(RecordState state, int deliveries, long dueMs) {
+    private record PersistedState(RecordState state, int deliveries, long dueMs, Optional<StoredLock> lock) {
         static PersistedState of(Delivery delivery) {
-            return new PersistedState(delivery.state(), delivery.count(), delivery.untilMs());
+            return new PersistedState(delivery.state(), delivery.count(), delivery.untilMs(), Optional.empty());
         }
 
         StoredRun at(Run<?> run) {
-            return new StoredRun(run.first(), run.last(), state, deliveries, dueMs);
+            return new StoredRun(run.first(), run.last(), state, deliveries, dueMs, lock);
         }
     }
 
@@ -57,6 +62,7 @@ final class StoredShare {
         totals = state.totals();
         createdMs = snapshot.createdMs();
         runs = new OffsetRuns<>();
+        mayHaveLocks = false;
         removeDelays(0, state.unlistedOffset() - 1);
         state.runs().forEach(this::put);
     }
@@ -81,11 +87,15 @@ final class StoredShare {
             return;
         }
         long first = Math.max(run.first(), startOffset);
+        mayHaveLocks |= run.lock().isPresent();
         if (run.isDelayed()) {
             delays = delays == null ? new DelayedRuns(pages) : delays;
             delays.put(first, run.last(), Delivery.released(run.deliveries(), run.dueMs(), 0));
         }
-        runs.put(first, run.last(), run.isDelayed() ? COMPLETED : new PersistedState(run.state(), run.deliveries(), 0));
+        runs.put(
+                first,
+                run.last(),
+                run.isDelayed() ? COMPLETED : new PersistedState(run.state(), run.deliveries(), 0, run.lock()));
     }
 
     private void removeDelays(long first, long last) {
@@ -110,12 +120,10 @@ final class StoredShare {
         return false;
     }
 
-    int runCount() {
-        return runs.size();
-    }
-
-    long delayHeapBytes() {
-        return delays == null ? 0 : delays.heapBytes();
+    /** Returns the heap of the runs and delays. */
+    long heapBytes() {
+        return (long) runs.size() * (mayHaveLocks ? LOCKED_RUN_BYTES : RUN_BYTES)
+                + (delays == null ? 0 : delays.heapBytes());
     }
 
     int stateEpoch() {

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.request.ShareFetchParams;
@@ -10,8 +11,11 @@ import io.millrace.partition.service.FetchPurpose;
 import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,9 +23,21 @@ import java.util.stream.Collectors;
 /**
  * A share fetch that waits for records. It tries its partitions in order, and again whenever records are appended or
  * released or a partition is loaded, until it acquires records or times out. Errors for unauthorized partitions are
- * added only at the end, so that the consumer does not retry in a tight loop. Owned by the group's {@link HostedShareGroup}.
+ * added only at the end, so that the consumer does not retry in a tight loop. A delivery is persisted before it is sent, so that
+ * the next leader knows of it. Owned by the group's {@link HostedShareGroup}.
  */
 final class DelayedShareFetch {
+    /** Ends before a broker that has forwarded the fetch gives up, which would leave the records locked for nobody. */
+    private static final long MAX_WRITE_WAIT_MS = 5_000;
+
+    /** Delays a response that has only errors. Consumers retry at once, also while their metadata names a former leader. */
+    private static final long ERROR_DELAY_MS = 50;
+
+    /** Kafka's consumer retries after this reason. */
+    private static final OperationError NOT_PERSISTED = new OperationError(
+            OperationError.Reason.NOT_LEADER,
+            "The leader could not store the delivery at the share coordinator. Retry the request.");
+
     private final HostedShareGroup host;
     private final String memberId;
     private final ShareReadAuthorizer authorizer;
@@ -29,6 +45,10 @@ final class DelayedShareFetch {
     private final ShareFetchParams params;
     private final Promise<List<ShareFetchResult>> promise = Promise.promise();
     private final List<ShareFetchResult> found = new ArrayList<>();
+
+    /** The write of each delivery in {@link #found}, and its error. */
+    private final Map<PartitionId, Future<Optional<OperationError>>> writes = new HashMap<>();
+
     private boolean attempting;
     private boolean retryRequested;
     private boolean timeIsUp;
@@ -174,34 +194,74 @@ final class DelayedShareFetch {
         if (share instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, refused.error())));
         }
-        return share.orElseThrow()
-                .map(known -> params.maxWaitMs() <= 0 && found.isEmpty()
-                        ? known.fetcher().fetchInTurn(memberId, remainingLimits())
-                        : known.fetcher().fetch(memberId, remainingLimits(), host.config()))
-                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
+        return share.orElseThrow().map(this::acquire).orElseGet(() -> Future.succeededFuture(Optional.empty()));
+    }
+
+    private Future<Optional<ShareFetchResult>> acquire(HostedSharePartition share) {
+        Future<Optional<ShareFetchResult>> fetched = params.maxWaitMs() <= 0 && found.isEmpty()
+                ? share.fetcher().fetchInTurn(memberId, remainingLimits())
+                : share.fetcher().fetch(memberId, remainingLimits(), host.config());
+        return fetched.map(result -> {
+            if (result.isPresent() && !result.get().acquired().isEmpty()) {
+                writes.put(share.partitionId(), share.whenPersisted());
+            }
+            return result;
+        });
     }
 
     private void onAttemptDone() {
-        attempting = false;
-        boolean any = !found.isEmpty();
-        if (cancelled) {
-            found.forEach(this::release);
-            found.clear();
-        }
         host.scheduleExpiry();
-        if (any || timeIsUp) {
-            host.services().vertx().cancelTimer(timer);
-            host.unpark(this);
-            found.forEach(this::countTraffic);
-            promise.complete(results());
-            if (any) {
-                host.wake(); // Other fetches may have skipped partitions during this read.
-            }
+        if (!found.isEmpty()) {
+            respondWhenPersisted();
+            host.wake(); // Other fetches may have skipped partitions during this read.
+            return;
+        }
+        attempting = false;
+        if (timeIsUp) {
+            respond();
         } else if (retryRequested) {
             tryComplete();
         } else {
             await(1, 1);
         }
+    }
+
+    /** The fetch stays in its attempt, so it acquires nothing more. */
+    private void respondWhenPersisted() {
+        Vertx vertx = host.services().vertx();
+        vertx.cancelTimer(timer);
+        if (writes.isEmpty() && !timeIsUp) {
+            timer = vertx.setTimer(Math.min(params.maxWaitMs(), ERROR_DELAY_MS), due -> respond());
+        } else {
+            timer = vertx.setTimer(MAX_WRITE_WAIT_MS, due -> respond());
+            Future.join(List.copyOf(writes.values())).onComplete(written -> respond());
+        }
+    }
+
+    private void respond() {
+        if (promise.future().isComplete()) {
+            return;
+        }
+        host.services().vertx().cancelTimer(timer);
+        host.unpark(this);
+        List<ShareFetchResult> unsent = found.stream()
+                .filter(result -> cancelled || !isPersisted(result))
+                .toList();
+        found.removeAll(unsent);
+        unsent.forEach(this::release);
+        if (!cancelled) {
+            unsent.forEach(result -> found.add(ShareFetchResult.refused(result.partitionId(), NOT_PERSISTED)));
+        }
+        found.forEach(this::countTraffic);
+        promise.complete(results());
+        if (!unsent.isEmpty()) {
+            host.wake();
+        }
+    }
+
+    private boolean isPersisted(ShareFetchResult result) {
+        Future<Optional<OperationError>> write = writes.get(result.partitionId());
+        return write == null || (write.succeeded() && write.result().isEmpty());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.LockOwners;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
 import io.millrace.feature.queues.request.ShareFetchResult;
 import io.millrace.feature.queues.request.ShareRequest;
@@ -171,16 +172,6 @@ final class HostedShareGroup {
                 .compose(checked -> partitions.loaded(place));
     }
 
-    /** Releases the partition's acquired records from all members. Delivery counts are kept. */
-    long releaseAll(PartitionId place) {
-        long released = partitions.served().stream()
-                .filter(share -> share.partitionId().equals(place))
-                .mapToLong(HostedSharePartition::releaseAll)
-                .sum();
-        wake();
-        return released;
-    }
-
     /** Returns a partition if it is loaded. */
     Optional<HostedSharePartition> served(PartitionId partition) {
         return partitions.served(partition);
@@ -237,14 +228,8 @@ final class HostedShareGroup {
             }
             Optional<HostedSharePartition> share = found.orElseThrow();
             answers.put(place, Optional.empty());
-            all.add(share.map(known -> {
-                        Future<Optional<OperationError>> kept = known.acknowledge(memberId, said, config());
-                        scheduleCheck(known.expire());
-                        return kept;
-                    })
-                    .orElseGet(() -> Future.succeededFuture(Optional.of(new OperationError(
-                            Reason.INVALID_RECORD_STATE,
-                            "This broker has just become the partition leader, so no records are acquired."))))
+            all.add(share.map(known -> acknowledge(known, memberId, said))
+                    .orElseGet(() -> acknowledgeAfterLoad(place, memberId, said))
                     .onSuccess(refusal -> answers.put(place, refusal)));
         });
         if (!acknowledgements.isEmpty()) {
@@ -252,6 +237,29 @@ final class HostedShareGroup {
         }
         scheduleExpiry();
         return Future.join(all).map(done -> answers);
+    }
+
+    private Future<Optional<OperationError>> acknowledge(
+            HostedSharePartition share, String memberId, List<Acknowledgement> said) {
+        Future<Optional<OperationError>> kept = share.acknowledge(memberId, said, config());
+        scheduleCheck(share.expire());
+        return kept;
+    }
+
+    /** A receipt is valid at the next leader too. The locks of a member have ended with its session. */
+    private Future<Optional<OperationError>> acknowledgeAfterLoad(
+            PartitionId place, String memberId, List<Acknowledgement> said) {
+        if (!LockOwners.isRequest(memberId)) {
+            return Future.succeededFuture(Optional.of(new OperationError(
+                    Reason.INVALID_RECORD_STATE,
+                    "This broker has just become the partition leader, so no records are acquired.")));
+        }
+        return partitions
+                .loaded(place)
+                .compose(loaded -> loaded.fold(
+                        share -> acknowledge(share, memberId, said).andThen(done -> wake()),
+                        error -> Future.succeededFuture(Optional.of(
+                                error.reason() == Reason.GROUP_ID_NOT_FOUND ? partitions.loading(place) : error))));
     }
 
     /** Retries all waiting fetches. */

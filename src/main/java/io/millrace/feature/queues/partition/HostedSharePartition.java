@@ -321,13 +321,22 @@ final class HostedSharePartition {
         return writes.whenPersisted();
     }
 
-    /** Releases all acquired records and ends all delays. Returns the number of these records. */
-    long releaseAll() {
-        ShareCounts before = partition.counts();
-        partition.releaseAll();
-        cancelDelays(0);
-        deadLetterWriter.begin();
-        return before.locked() + before.delayed();
+    /** See {@link SessionlessShareService#releaseAll}. */
+    Future<Outcome<Long>> releaseAll(boolean endsDelays, boolean validateOnly) {
+        return (endsDelays ? delays.examineAhead() : Future.<Void>succeededFuture()).compose(examined -> {
+            ShareCounts before = partition.counts();
+            if (!validateOnly) {
+                partition.releaseAll();
+                if (endsDelays) {
+                    cancelDelays(0);
+                }
+                deadLetterWriter.begin();
+                host.wake();
+            }
+            long released = before.locked() + (endsDelays ? before.delayed() : 0);
+            return writes.whenPersisted()
+                    .map(error -> error.<Outcome<Long>>map(Outcome.Refused::new).orElse(Outcome.done(released)));
+        });
     }
 
     private void cancelDelays(long fromOffset) {

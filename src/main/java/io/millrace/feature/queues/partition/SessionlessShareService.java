@@ -27,11 +27,12 @@ public interface SessionlessShareService {
     Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times);
 
     /**
-     * Makes a partition's acquired records and those in backoff available immediately.
+     * Releases the acquired records of a partition that this broker leads, from all members, and returns their number. Delivery
+     * counts are kept.
      *
-     * @return the number of released records; 0 if another broker leads the partition
+     * @param endsDelays whether the delayed records become due too
      */
-    Future<Long> releaseAll(String groupId, PartitionId place);
+    Future<Outcome<Long>> releaseAll(String groupId, PartitionId place, boolean endsDelays, boolean validateOnly);
 
     /** Returns the status of the group's active partitions on this broker. */
     Future<List<SharePartitionStatus>> report(String groupId);

@@ -142,14 +142,6 @@ final class SharePartitionLoader {
     }
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {
-        return new ShareStateWriter(
-                key,
-                partition,
-                services.states(),
-                services.clock(),
-                state.stateEpoch(),
-                leaderEpoch,
-                host::wake,
-                onLost);
+        return new ShareStateWriter(key, partition, services, state.stateEpoch(), leaderEpoch, host::wake, onLost);
     }
 }

@@ -95,8 +95,13 @@ public final class ShareService implements SessionlessShareService {
     }
 
     @Override
-    public Future<Long> releaseAll(String groupId, PartitionId place) {
-        return onOwner(groupId, verticle -> Future.succeededFuture(verticle.releaseAll(groupId, place)));
+    public Future<Outcome<Long>> releaseAll(
+            String groupId, PartitionId place, boolean endsDelays, boolean validateOnly) {
+        return onOwner(
+                        groupId,
+                        verticle ->
+                                verticle.ifStarted(groupId, place, share -> share.releaseAll(endsDelays, validateOnly)))
+                .map(outcome -> outcome.map(released -> released.orElse(0L)));
     }
 
     /** Releases the group's records in the selected partitions that this broker leads, and returns their number. */
@@ -105,7 +110,8 @@ public final class ShareService implements SessionlessShareService {
                 .compose(partitions -> Future.all(partitions.stream()
                         .map(SharePartitionStatus::partitionId)
                         .filter(selected)
-                        .map(partition -> releaseAll(groupId, partition))
+                        .map(partition -> releaseAll(groupId, partition, false, false)
+                                .map(released -> released.fold(count -> count, moved -> 0L)))
                         .toList()))
                 .map(counts -> counts.<Long>list().stream().reduce(0L, Long::sum));
     }

@@ -8,6 +8,7 @@ import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.state.ShareStateStore;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class ShareStateWriter {
     private final SharePartition partition;
     private final ShareStateStore store;
     private final Clock clock;
+    private final Context context;
     private final int stateEpoch;
     private final int leaderEpoch;
     private final Consumer<OperationError> onLost;
@@ -39,8 +41,7 @@ final class ShareStateWriter {
     ShareStateWriter(
             ShareKey key,
             SharePartition partition,
-            ShareStateStore store,
-            Clock clock,
+            ShareServices services,
             int stateEpoch,
             int leaderEpoch,
             Runnable onDeliverable,
@@ -48,8 +49,9 @@ final class ShareStateWriter {
         this.onDeliverable = onDeliverable;
         this.key = key;
         this.partition = partition;
-        this.store = store;
-        this.clock = clock;
+        this.store = services.states();
+        this.clock = services.clock();
+        this.context = services.vertx().getOrCreateContext();
         this.stateEpoch = stateEpoch;
         this.leaderEpoch = leaderEpoch;
         this.onLost = onLost;
@@ -74,12 +76,22 @@ final class ShareStateWriter {
         return promise.future();
     }
 
-    /** Starts a write of the pending changes, unless one is in flight. */
+    /**
+     * Starts a write of the pending changes, unless one is in flight. It follows the requests that have already arrived, so that an
+     * acknowledgement and the next delivery share it.
+     */
     void begin() {
         if (writing || abandoned != null || (waiting.isEmpty() && !partition.hasChanges())) {
             return;
         }
         writing = true;
+        context.runOnContext(later -> write());
+    }
+
+    private void write() {
+        if (abandoned != null) {
+            return;
+        }
         List<Promise<Optional<OperationError>>> answered = waiting;
         waiting = new ArrayList<>();
         long monotonicMs = clock.monotonicMs();

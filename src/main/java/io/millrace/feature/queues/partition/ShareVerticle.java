@@ -120,11 +120,6 @@ final class ShareVerticle extends VerticleBase {
                 .onComplete(done -> host.updateHeapUsage());
     }
 
-    long releaseAll(String groupId, PartitionId place) {
-        HostedShareGroup host = hosts.get(groupId);
-        return host == null ? 0 : host.releaseAll(place);
-    }
-
     List<SharePartitionStatus> report(String groupId) {
         HostedShareGroup host = hosts.get(groupId);
         return host == null ? List.of() : host.report();

@@ -7,6 +7,7 @@ import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
+import io.millrace.feature.queues.coordinator.StoredLock;
 import io.millrace.feature.queues.coordinator.StoredRun;
 import java.util.List;
 import java.util.Optional;
@@ -40,19 +41,23 @@ final class ShareStateMessages {
         }
 
         /** @param dueMs one for each run */
-        static List<StoredRun> restore(List<Run> runs, List<Long> dueMs) {
+        static List<StoredRun> restore(List<Run> runs, List<Long> dueMs, Optional<List<Optional<StoredLock>>> locks) {
             return IntStream.range(0, runs.size())
-                    .mapToObj(index -> runs.get(index).restore(dueMs.get(index)))
+                    .mapToObj(index -> runs.get(index).restore(dueMs.get(index), locks.flatMap(all -> all.get(index))))
                     .toList();
         }
 
-        StoredRun restore(long dueMs) {
-            return new StoredRun(first, last, RecordState.of(state), deliveries, dueMs);
+        StoredRun restore(long dueMs, Optional<StoredLock> lock) {
+            return new StoredRun(first, last, RecordState.of(state), deliveries, dueMs, lock);
         }
     }
 
     private static List<Long> dueTimes(List<StoredRun> runs) {
         return runs.stream().map(StoredRun::dueMs).toList();
+    }
+
+    private static Optional<List<Optional<StoredLock>>> locksOf(List<StoredRun> runs) {
+        return Optional.of(runs.stream().map(StoredRun::lock).toList());
     }
 
     private record Write(
@@ -65,7 +70,8 @@ final class ShareStateMessages {
             boolean reserved,
             Optional<ShareTotals> totals,
             List<Long> dueMs,
-            Optional<Long> compactedBelow) {
+            Optional<Long> compactedBelow,
+            Optional<List<Optional<StoredLock>>> locks) {
         static Write of(ShareCommand.Write write) {
             return new Write(
                     write.key(),
@@ -77,7 +83,8 @@ final class ShareStateMessages {
                     true,
                     write.totals(),
                     dueTimes(write.changes()),
-                    write.totals().flatMap(ShareTotals::compactedBelow));
+                    write.totals().flatMap(ShareTotals::compactedBelow),
+                    locksOf(write.changes()));
         }
 
         ShareCommand.Write restore() {
@@ -87,7 +94,7 @@ final class ShareStateMessages {
                     leaderEpoch,
                     startOffset,
                     completedCount,
-                    Run.restore(changes, dueMs),
+                    Run.restore(changes, dueMs, locks),
                     totals.map(counts -> counts.withCompactedBelow(compactedBelow)));
         }
     }
@@ -103,7 +110,8 @@ final class ShareStateMessages {
             List<Long> dueMs,
             long unlistedOffset,
             long delayedCount,
-            Optional<Long> compactedBelow) {
+            Optional<Long> compactedBelow,
+            Optional<List<Optional<StoredLock>>> locks) {
         static State of(ShareState state) {
             return new State(
                     state.stateEpoch(),
@@ -116,7 +124,8 @@ final class ShareStateMessages {
                     dueTimes(state.runs()),
                     state.unlistedOffset(),
                     state.delayedCount(),
-                    state.totals().compactedBelow());
+                    state.totals().compactedBelow(),
+                    locksOf(state.runs()));
         }
 
         ShareState restore() {
@@ -125,7 +134,7 @@ final class ShareStateMessages {
                     leaderEpoch,
                     startOffset,
                     settledCount,
-                    Run.restore(runs, dueMs),
+                    Run.restore(runs, dueMs, locks),
                     totals.withCompactedBelow(compactedBelow),
                     unlistedOffset,
                     delayedCount);

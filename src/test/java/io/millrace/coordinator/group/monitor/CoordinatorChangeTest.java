@@ -61,7 +61,7 @@ class CoordinatorChangeTest {
     @ParameterizedTest
     @EnumSource(names = {"NO_OWNER", "STANDSTILL"})
     void keepsTheAlertOfAQueueWhoseJobsHaveFailed(Kind kind) {
-        StartOffset failing = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), 0, 4);
+        StartOffset failing = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), 0, 4, false);
         group.shared = true;
         group.running = kind == Kind.STANDSTILL;
         group.hung = true;

@@ -323,7 +323,19 @@ class HealthEvaluatorTest {
         group.hung = true;
         group.produceRate = second -> 0;
         group.produce(delayed + waiting);
-        group.start = new StartOffset.Shared(0, 0, delayed, Optional.empty(), bound, 0, 0);
+        group.start = new StartOffset.Shared(0, 0, delayed, Optional.empty(), bound, 0, 0, false);
+    }
+
+    @RepeatedTest(SEEDS)
+    void aJobWhoseLockIsBeingExtendedIsNotStalled() {
+        delayRecords(0, 1, Optional.empty());
+        group.start = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), 0, 0, true);
+
+        assertThat(group.run(600)).isNotEqualTo(HealthStatus.STALLED);
+        assertThat(group.raised).isEmpty();
+
+        group.start = new StartOffset.Shared(0, 0);
+        assertThat(group.run(600)).isEqualTo(HealthStatus.STALLED);
     }
 
     @RepeatedTest(SEEDS)
@@ -353,7 +365,7 @@ class HealthEvaluatorTest {
     }
 
     private HealthStatus finishJobs(long done, long failed) {
-        group.start = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), done, failed);
+        group.start = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), done, failed, false);
         return group.run(600);
     }
 

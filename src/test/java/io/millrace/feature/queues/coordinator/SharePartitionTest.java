@@ -340,11 +340,33 @@ class SharePartitionTest {
         SharePartition anew =
                 new SharePartition(limits(100, Backoff.NONE), partition.startOffset(), partition.takeChanges());
 
+        anew.expire(nowMs);
+
         assertThat(anew.startOffset()).isEqualTo(5);
-        assertThat(anew.endOffset()).isEqualTo(13);
+        assertThat(anew.endOffset()).isEqualTo(20);
         var claim = new AcquireRequest("b", List.of(new Batch(5, 9, false), new Batch(10, 19, false)), 500, false, 500);
-        assertThat(anew.acquire(claim, nowMs))
-                .containsExactly(new AcquiredRun(5, 6, 2), new AcquiredRun(7, 9, 1), new AcquiredRun(13, 19, 1));
+        assertThat(anew.acquire(claim, nowMs)).containsExactly(new AcquiredRun(5, 9, 2), new AcquiredRun(13, 19, 2));
         assertThat(partition.hasChanges()).isFalse();
+    }
+
+    @Test
+    void splitsABatchThatFarExceedsTheRequestOrTheFreeLocks() {
+        SharePartition large = new SharePartition(limits(1_200, Backoff.NONE), 0, List.of());
+        List<Batch> batches = List.of(new Batch(0, 599, false), new Batch(600, 9_999, false));
+        AcquireRequest request = new AcquireRequest("a", batches, 500, false, 500);
+
+        assertThat(large.acquire(request, nowMs)).containsExactly(new AcquiredRun(0, 599, 1));
+        assertThat(large.acquire(request, nowMs)).containsExactly(new AcquiredRun(600, 1_099, 1));
+        assertThat(large.acquire(request, nowMs)).containsExactly(new AcquiredRun(1_100, 1_199, 1));
+    }
+
+    @Test
+    void aWrongClockDoesNotProlongAStoredLock() {
+        long yearMs = 365L * 86_400_000;
+        StoredLock stored =
+                StoredLock.of(LockOwners.ofRequest(1, 1), 30_000, false).onClock(0, yearMs);
+
+        assertThat(stored.onClock(yearMs + 10_000, 100).untilMs()).isEqualTo(20_100);
+        assertThat(stored.onClock(0, 100).untilMs()).isEqualTo(30_100);
     }
 }

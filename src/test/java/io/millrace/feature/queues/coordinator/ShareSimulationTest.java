@@ -29,7 +29,8 @@ class ShareSimulationTest {
     private static final int MAX_DELIVERIES = 4;
     private static final int MAX_LOCKS = 60;
     private static final Backoff BACKOFF = new Backoff(50, 2, 300);
-    private static final List<String> MEMBERS = List.of("a", "b", "c");
+    private static final List<String> MEMBERS =
+            List.of("a", "b", LockOwners.ofRequest(1, 1), LockOwners.ofRequest(1, 2));
     private static final ShareKey KEY = new ShareKey("app", new TopicId(7, 1), 0);
 
     private final ShareDriver states = new ShareDriver();
@@ -39,6 +40,9 @@ class ShareSimulationTest {
 
     /** Who has a record and until when, as the members believe it. */
     private final Map<Long, Held> held = new HashMap<>();
+
+    /** The same at the latest write. */
+    private final Map<Long, Held> storedLocks = new HashMap<>();
 
     /** When records that were released may come again. */
     private final Map<Long, Long> resting = new HashMap<>();
@@ -84,7 +88,7 @@ class ShareSimulationTest {
             nowMs += random.nextInt(LOCK_MS);
             partition.expire(nowMs);
             held.values().removeIf(lock -> lock.untilMs() <= nowMs);
-        } else if (choice < 94) {
+        } else if (choice < 94 && !LockOwners.isRequest(member)) {
             partition.release(member);
             held.values().removeIf(lock -> lock.memberId().equals(member));
         } else if (choice < 96) {
@@ -126,12 +130,16 @@ class ShareSimulationTest {
                         .isFalse();
                 assertThat(resting.getOrDefault(offset, 0L)).isLessThanOrEqualTo(nowMs);
                 held.put(offset, new Held(member, nowMs + LOCK_MS));
-                assertThat(run.deliveries()).isLessThanOrEqualTo(MAX_DELIVERIES);
+                assertThat(run.deliveries())
+                        .isLessThanOrEqualTo(MAX_DELIVERIES)
+                        .isEqualTo(Math.min(MAX_DELIVERIES, deliveries.getOrDefault(offset, 0) + 1));
                 deliveries.put(offset, run.deliveries());
             }
         }
-        if (exact) {
-            assertThat(count).isLessThanOrEqualTo(wanted);
+        assertThat(count).isLessThanOrEqualTo(exact ? wanted : wanted + 16);
+        assertThat(partition.lockCount()).isLessThanOrEqualTo(MAX_LOCKS);
+        if (count > 0) {
+            store();
         }
     }
 
@@ -151,6 +159,9 @@ class ShareSimulationTest {
             allOwn &= own.contains(offset);
         }
 
+        if (!allOwn && LockOwners.isRequest(member)) {
+            return; // A receipt can be repeated, so only members are always rejected.
+        }
         boolean taken = partition
                 .acknowledge(member, List.of(new Acknowledgement(first, last, verdict)), nowMs)
                 .isEmpty();
@@ -186,6 +197,8 @@ class ShareSimulationTest {
 
     private void store() {
         if (partition.hasChanges()) {
+            storedLocks.clear();
+            storedLocks.putAll(held);
             List<StoredRun> changes = partition.takeChanges();
             states.send(new ShareCommand.Write(
                             KEY, 0, leaderEpoch, partition.startOffset(), partition.completedCount(), changes))
@@ -205,6 +218,9 @@ class ShareSimulationTest {
                 states.send(new ShareCommand.Read(KEY, ++leaderEpoch)).reply();
         partition = new SharePartition(limits(), state.startOffset(), state.runs());
         held.clear();
+        held.putAll(storedLocks);
+        partition.expire(nowMs);
+        held.values().removeIf(lock -> lock.untilMs() <= nowMs || !LockOwners.isRequest(lock.memberId()));
         resting.clear(); // A new leader does not know of it.
         if (!storedBefore) {
             accepted.removeIf(offset -> offset >= state.startOffset()

@@ -28,7 +28,6 @@ final class Job {
     private Moment locked = new Moment(0, 0);
     private long dueMs;
     private int deliveries;
-    private int releasedDeliveries;
 
     /** The receives whose response was lost, and which may have delivered this job since the client last saw it. */
     private int unseenDeliveries;
@@ -42,8 +41,7 @@ final class Job {
     /** Returns the states that the job can have at any time up to a moment. */
     Set<State> states(Moment now) {
         EnumSet<State> states = EnumSet.copyOf(known);
-        boolean lockLost = known.contains(State.LOCKED)
-                && (now.ms() >= locked.ms() + config.lockMs() || now.era() != locked.era() || now.era() % 2 == 1);
+        boolean lockLost = known.contains(State.LOCKED) && now.ms() >= locked.ms() + config.lockMs() - CLOCK_SLACK_MS;
         if (lockLost || (known.contains(State.DELAYED) && now.ms() >= dueMs - CLOCK_SLACK_MS)) {
             states.add(State.WAITING);
         }
@@ -77,8 +75,8 @@ final class Job {
                 "a delivery was counted that no worker got",
                 this + " came as delivery " + deliveryCount);
         Violation.unless(
-                deliveryCount > Math.min(releasedDeliveries, config.deliveryLimit() - 1),
-                "a delivery that a worker released was not counted",
+                deliveryCount > Math.min(deliveries, config.deliveryLimit() - 1),
+                "a delivery that a worker got was not counted",
                 this + " came as delivery " + deliveryCount);
         known = EnumSet.of(State.LOCKED);
         locked = sent;
@@ -113,14 +111,12 @@ final class Job {
             known.add(State.FAILED);
         }
         dueMs = sent.ms() + delayMs;
-        releasedDeliveries = action.equals("release") && !expired ? deliveries : releasedDeliveries;
     }
 
     /** @param confirmed false if the redrive may or may not have happened */
     void onRedriven(boolean confirmed, int pendingLostReceives) {
         known = confirmed ? EnumSet.of(State.WAITING) : EnumSet.of(State.WAITING, State.FAILED);
         deliveries = 0;
-        releasedDeliveries = 0;
         unseenDeliveries = pendingLostReceives;
     }
 

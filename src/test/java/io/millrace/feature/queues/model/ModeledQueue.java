@@ -60,6 +60,9 @@ final class ModeledQueue {
         Moment sent = client.now();
         Response response = client.send("POST", receivePath(maxRecords, waitMs), "", this::onLostReceive);
         Moment now = client.now();
+        if (now.era() != sent.era() || now.era() % 2 == 1) {
+            onLostReceive(); // A leader can store a delivery, and fail before it responds to the broker that asked.
+        }
         if (response.answer().status() == 429) {
             checkBound(response.answer().body(), now);
             return List.of();
@@ -206,7 +209,7 @@ final class ModeledQueue {
         for (int partition = 0; partition < config.partitions(); partition++) {
             client.post(
                             "/admin/groups/" + name + "/shares/release",
-                            JsonObject.of("topic", name, "partition", partition))
+                            JsonObject.of("topic", name, "partition", partition, "delayed", true))
                     .requireSuccess();
         }
     }

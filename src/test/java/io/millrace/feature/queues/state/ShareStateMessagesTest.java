@@ -9,7 +9,9 @@ import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
+import io.millrace.feature.queues.coordinator.StoredLock;
 import io.millrace.feature.queues.coordinator.StoredRun;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,33 @@ class ShareStateMessagesTest {
 
         assertThat(kind.decodeRequest(kind.encodeRequest(WRITE))).isEqualTo(WRITE);
         assertThat(kind.decodeResponse(kind.encodeResponse(Outcome.done(STATE))))
+                .isEqualTo(Outcome.done(STATE));
+    }
+
+    @Test
+    void transfersLocks() throws IOException {
+        var kind = ShareStateMessages.COMMAND;
+        StoredLock lock = new StoredLock("http-receiver-1/2", 9_000, 30_000, true);
+        List<StoredRun> runs =
+                List.of(DELAYED.getFirst(), new StoredRun(5, 5, RecordState.AVAILABLE, 2, 0, Optional.of(lock)));
+        ShareCommand write = new ShareCommand.Write(KEY, 1, 2, 3, 0, runs);
+        Outcome<ShareState> state = Outcome.done(new ShareState(1, 2, 3, 0, runs));
+
+        assertThat(kind.decodeRequest(kind.encodeRequest(write))).isEqualTo(write);
+        assertThat(kind.decodeResponse(kind.encodeResponse(state))).isEqualTo(state);
+    }
+
+    /** The previous release neither sends nor reads the last field. */
+    @Test
+    void readsMessagesWithoutLocks() throws IOException {
+        var kind = ShareStateMessages.COMMAND;
+        Buffer request = kind.encodeRequest(WRITE);
+        Buffer response = kind.encodeResponse(Outcome.done(STATE));
+        int locksBytes = 1 + Integer.BYTES + DELAYED.size();
+
+        assertThat(kind.decodeRequest(request.getBuffer(0, request.length() - locksBytes)))
+                .isEqualTo(WRITE);
+        assertThat(kind.decodeResponse(response.getBuffer(0, response.length() - locksBytes)))
                 .isEqualTo(Outcome.done(STATE));
     }
 }

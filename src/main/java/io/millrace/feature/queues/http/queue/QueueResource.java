@@ -11,6 +11,7 @@ import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.DeliveryFailure;
 import io.millrace.feature.queues.http.queue.QueueMessages.AcknowledgedReceipts;
 import io.millrace.feature.queues.http.queue.QueueMessages.ExtendReceipts;
+import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReceiptProblem;
 import io.millrace.feature.queues.http.queue.QueueMessages.Receipts;
 import io.millrace.feature.queues.http.queue.QueueMessages.Receive;
@@ -199,11 +200,16 @@ public final class QueueResource {
         }
         polls.put(owner, poll);
         return Future.succeededFuture()
-                .compose(registered -> accept(request, accepted))
-                .compose(expired -> poll.run(
-                                () -> Future.succeededFuture(request).compose(this::join), writer)
-                        .map(records -> ApiReply.ok(new ReceivedRecords(
-                                records, configs.apply(groupId).lockMs(), expired))))
+                .compose(registered -> {
+                    Future<List<String>> expired = accept(request, accepted).onFailure(failure -> poll.cancel());
+                    // Both share one state write, unless the next job of a key must wait for the accept.
+                    Future<?> ready = configs.apply(groupId).orderedByKey() ? expired : Future.succeededFuture();
+                    Future<List<QueueRecord>> records = ready.compose(begun ->
+                            poll.run(() -> Future.succeededFuture(request).compose(this::join), writer));
+                    return Future.join(expired, records)
+                            .map(both -> ApiReply.ok(new ReceivedRecords(
+                                    records.result(), configs.apply(groupId).lockMs(), expired.result())));
+                })
                 .andThen(done -> {
                     polls.remove(owner);
                     jobs.close();
@@ -225,7 +231,7 @@ public final class QueueResource {
         }
     }
 
-    /** Returns the expired receipts. It precedes the fetch, so that a failure leaves no new record locked. */
+    /** Returns the expired receipts. If it fails, {@link #releaseUndelivered} returns what the poll has locked. */
     private Future<List<String>> accept(ApiRequest request, List<String> texts) {
         if (texts.isEmpty()) {
             return Future.succeededFuture(List.of());
@@ -313,8 +319,8 @@ public final class QueueResource {
         Problem problem = new Problem(
                 ProblemCode.ILLEGAL_STATE,
                 expired.size() + " of " + total
-                        + " receipts expired. A receipt is valid until it is acknowledged, its lock expires,"
-                        + " or the partition leader changes. Records that are not completed are delivered again.");
+                        + " receipts expired. A receipt is valid until it is acknowledged or its lock expires."
+                        + " Records that are not completed are delivered again.");
         JsonArray receipts = new JsonArray(encode(expired, queue));
         return ApiReply.of(
                 problem.code().status(),

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** Passes the acknowledgements of one request to the partition leaders. Confined to the request's event loop. */
 final class ReceiptAcknowledger {
-    /** A leader reports an invalid request for an offset that only its predecessor has delivered. */
+    /** A leader reports an invalid request for an offset that it has not delivered since a reset. */
     private static final Set<Reason> LOCK_LOST =
             Set.of(Reason.INVALID_RECORD_STATE, Reason.INVALID_REQUEST, Reason.FENCED_STATE_EPOCH);
 

@@ -40,8 +40,11 @@ public final class ReadOnlyShareService implements SessionlessShareService {
     }
 
     @Override
-    public Future<Long> releaseAll(String groupId, PartitionId partition) {
-        return Future.succeededFuture(0L);
+    public Future<Outcome<Long>> releaseAll(
+            String groupId, PartitionId partition, boolean endsDelays, boolean validateOnly) {
+        return validateOnly
+                ? shares.releaseAll(groupId, partition, endsDelays, true)
+                : Future.succeededFuture(new Outcome.Refused<>(READ_ONLY_ERROR));
     }
 
     @Override

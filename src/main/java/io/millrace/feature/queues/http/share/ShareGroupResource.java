@@ -7,6 +7,7 @@ import static io.millrace.security.access.Operation.READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
@@ -21,7 +22,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
@@ -29,7 +29,6 @@ import io.millrace.http.masking.RecordMask;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +46,8 @@ public final class ShareGroupResource {
     private static final String HERE = "share-partitions";
     private static final String RELEASE_HERE = "share-release";
 
+    private static final String PLAN_RELEASE_HERE = "share-release-plan";
+
     /** Longer than the coordinator waits for the partition leaders. */
     private static final int TIMEOUT_MS = 15_000;
 
@@ -59,7 +60,12 @@ public final class ShareGroupResource {
     private final Optional<String> readOnly;
     private final Supplier<Optional<OperationError>> staleAclError;
 
-    record ShareReleaseRequest(String topic, @Range(min = 0) int partition) {}
+    record ShareReleaseRequest(
+            String topic,
+            @Range(min = 0) int partition,
+
+            @Doc("Also makes all delayed records of the partition due now") @Nullable
+            Boolean delayed) {}
 
     record ShareReleaseResult(
             @JsonInclude(NON_DEFAULT) boolean dryRun,
@@ -97,7 +103,8 @@ public final class ShareGroupResource {
 
     public void addTo(RouteTable.Builder routes) {
         nodes.serve(HERE, this::describeLocal);
-        nodes.serve(RELEASE_HERE, this::releaseLocal);
+        nodes.serve(RELEASE_HERE, request -> releaseLocal(request, false));
+        nodes.serve(PLAN_RELEASE_HERE, request -> releaseLocal(request, true));
         routes.get(
                         "/admin/groups/{group}/shares",
                         onGroup(DESCRIBE),
@@ -124,14 +131,9 @@ public final class ShareGroupResource {
             throw new RequestRejectedException(ProblemCode.READ_ONLY, readOnly.get());
         }
         partitionId(request, target); // Rejects an unknown target before querying any broker.
-        if (request.dryRun()) {
-            return nodes.query(HERE, request)
-                    .map(responses -> new ShareReleaseResult(
-                            true, groupId, releasable(responses, target), responses.unresponsive()));
-        }
-        return nodes.query(RELEASE_HERE, request)
+        return nodes.query(request.dryRun() ? PLAN_RELEASE_HERE : RELEASE_HERE, request)
                 .map(responses -> new ShareReleaseResult(
-                        false,
+                        request.dryRun(),
                         groupId,
                         responses.as(ReleasedCount.class).stream()
                                 .mapToLong(ReleasedCount::released)
@@ -139,18 +141,17 @@ public final class ShareGroupResource {
                         responses.unresponsive()));
     }
 
-    private static long releasable(Gathered<JsonObject> responses, ShareReleaseRequest target) {
-        return responses.as(SharePartitionProgress.class).stream()
-                .filter(row -> row.topic().equals(target.topic()) && row.partition() == target.partition())
-                .flatMap(row -> Optional.ofNullable(row.activity()).stream())
-                .mapToLong(activity -> activity.inFlight() + activity.inBackoff())
-                .sum();
-    }
-
-    private Future<List<ReleasedCount>> releaseLocal(ApiRequest request) {
+    private Future<List<ReleasedCount>> releaseLocal(ApiRequest request, boolean validateOnly) {
+        ShareReleaseRequest target = request.bodyAs(ShareReleaseRequest.class);
         return shares.releaseAll(
-                        request.pathParameter("group"), partitionId(request, request.bodyAs(ShareReleaseRequest.class)))
-                .map(released -> List.of(new ReleasedCount(released)));
+                        request.pathParameter("group"),
+                        partitionId(request, target),
+                        Boolean.TRUE.equals(target.delayed()),
+                        validateOnly)
+                .map(released -> released instanceof Outcome.Refused<Long>(OperationError error)
+                                && error.reason() == OperationError.Reason.NOT_LEADER
+                        ? List.of()
+                        : List.of(new ReleasedCount(Problems.valueOf(released))));
     }
 
     private PartitionId partitionId(ApiRequest request, ShareReleaseRequest target) {
