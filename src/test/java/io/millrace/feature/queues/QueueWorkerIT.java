@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -508,11 +509,13 @@ class QueueWorkerIT {
             awaitFile("crash.runs");
             node.process().kill();
             node.start();
-            Await.until("the worker has the job again", () -> worker.stderr().contains("is still running"));
+            Await.until(
+                    "the job is locked", () -> Objects.equals(counts("crash").getInteger("locked"), 1));
             Files.createFile(dir.resolve("crash.go"));
 
             Await.until("the job is done", () -> counts("crash").getInteger("done") == 1);
             assertThat(dir.resolve("crash.runs")).hasContent("run");
+            assertThat(worker.stderr()).doesNotContain("may run twice");
         }
     }
 }

@@ -96,7 +96,7 @@ final class Worker {
     private void work(String path) throws InterruptedException {
         while (!stop.isRequested()) {
             Optional<HeldJob> received = receive(path);
-            // After a failover, a job can be delivered again while its command is still running here.
+            // After its lock has expired, a job can be delivered again while its command is still running here.
             if (received.isPresent()
                     && running.merge(received.get().identity(), received.get(), HeldJob::takeOver)
                             .equals(received.get())) {

@@ -50,6 +50,7 @@ final class DelayedShareFetch {
     private final Map<PartitionId, Future<Optional<OperationError>>> writes = new HashMap<>();
 
     private boolean attempting;
+    private boolean responding;
     private boolean retryRequested;
     private boolean timeIsUp;
     /**
@@ -112,7 +113,11 @@ final class DelayedShareFetch {
     /** Cancels the fetch because its consumer is no longer waiting. */
     void cancel() {
         cancelled = true;
-        end();
+        if (responding) {
+            respond(); // Its records were not sent, so they must not count as delivered when the member's locks end.
+        } else {
+            end();
+        }
     }
 
     /** Ends the wait and makes a final attempt. */
@@ -228,9 +233,12 @@ final class DelayedShareFetch {
 
     /** The fetch stays in its attempt, so it acquires nothing more. */
     private void respondWhenPersisted() {
+        responding = true;
         Vertx vertx = host.services().vertx();
         vertx.cancelTimer(timer);
-        if (writes.isEmpty() && !timeIsUp) {
+        if (cancelled) {
+            respond();
+        } else if (writes.isEmpty() && !timeIsUp) {
             timer = vertx.setTimer(Math.min(params.maxWaitMs(), ERROR_DELAY_MS), due -> respond());
         } else {
             timer = vertx.setTimer(MAX_WRITE_WAIT_MS, due -> respond());
@@ -290,9 +298,7 @@ final class DelayedShareFetch {
 
     private void release(ShareFetchResult records) {
         records.records().close();
-        if (host.find(records.partitionId()) instanceof Outcome.Done<Optional<HostedSharePartition>> done) {
-            done.value().ifPresent(share -> share.releaseUnsent(memberId, records.acquired()));
-        }
+        host.served(records.partitionId()).ifPresent(share -> share.releaseUnsent(memberId, records.acquired()));
     }
 
     /** Retries the fetch once {@code minBytes} are readable. When waiting for a single byte, only new records count. */

@@ -34,13 +34,13 @@ final class ReadBatches {
      */
     static List<PositionedBatch> of(LogCursor cursor, long endOffset, boolean isView, ShareFetchParams params)
             throws CorruptRecordException {
-        return of(cursor, endOffset, isView, params.exact() || !isView, params.maxRecords());
+        return of(cursor, endOffset, isView, params.maxRecords());
     }
 
     /** Returns the first gap from the cursor's offset up to {@code endOffset}, all of which the read must cover. */
     static Optional<Batch> firstGap(LogCursor cursor, long endOffset) throws CorruptRecordException {
         long next = cursor.nextOffset();
-        for (PositionedBatch range : of(cursor, endOffset, false, true, Integer.MAX_VALUE)) {
+        for (PositionedBatch range : of(cursor, endOffset, false, Integer.MAX_VALUE)) {
             if (range.batch().isGap()) {
                 return Optional.of(range.batch());
             }
@@ -49,8 +49,7 @@ final class ReadBatches {
         return next < endOffset ? Optional.of(new Batch(next, endOffset - 1, true)) : Optional.empty();
     }
 
-    private static List<PositionedBatch> of(
-            LogCursor cursor, long endOffset, boolean isView, boolean findsAllGaps, int maxRecords)
+    private static List<PositionedBatch> of(LogCursor cursor, long endOffset, boolean isView, int maxRecords)
             throws CorruptRecordException {
         ReadBatches read = new ReadBatches(cursor.nextOffset(), endOffset);
         cursor.until(endOffset);
@@ -61,7 +60,7 @@ final class ReadBatches {
                 read.append(batch.nextOffset(), true, true, cursor);
             } else if (batch.recordCount() == 0) {
                 read.hideUntil(batch.nextOffset(), cursor);
-            } else if (findsAllGaps && batch.recordCount() < batch.nextOffset() - batch.baseOffset()) {
+            } else if (batch.recordCount() < batch.nextOffset() - batch.baseOffset()) {
                 read.addRecords(cursor, maxRecords);
             } else {
                 read.add(batch.baseOffset(), batch.lastOffset(), cursor);

@@ -17,6 +17,7 @@ import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -71,13 +72,36 @@ final class SharePartitionLoader {
         SharePartition partition = new SharePartition(
                 limits, state.startOffset(), onMonotonicClock(state), state.totals(), services.delayPages());
         partition.removed().setOffsets(new RemovedLogOffsets(services, id));
-        return restoreDelays(partition, state.unlistedOffset()).map(error -> {
-            if (error.isPresent()) {
-                partition.close();
-                return new Outcome.Refused<>(error.get());
-            }
-            return Outcome.done(host(partition, writes(state, partition)));
-        });
+        return restoreDelays(partition, state.unlistedOffset())
+                .compose(error -> error.isPresent() ? Future.succeededFuture(error) : dropLostLocks(partition, state))
+                .map(error -> {
+                    if (error.isPresent()) {
+                        partition.close();
+                        return new Outcome.Refused<>(error.get());
+                    }
+                    return Outcome.done(host(partition, writes(state, partition)));
+                });
+    }
+
+    /** After an unclean election, new jobs can have the offsets of locked ones, whose receipts must not complete them. */
+    private Future<Optional<OperationError>> dropLostLocks(SharePartition partition, ShareState state) {
+        OptionalLong lastLocked = state.runs().stream()
+                .filter(run -> run.lock().isPresent())
+                .mapToLong(StoredRun::last)
+                .max();
+        if (lastLocked.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return services.offsets()
+                .endOffsetForEpoch(new PartitionRef(key.topicId(), topic, key.partition(), -1), state.leaderEpoch())
+                .map(found -> found.fold(
+                        end -> {
+                            if (end.endOffsetExclusive() >= 0 && end.endOffsetExclusive() <= lastLocked.getAsLong()) {
+                                partition.truncateTo(end.endOffsetExclusive());
+                            }
+                            return Optional.empty();
+                        },
+                        Optional::of));
     }
 
     private Future<Optional<OperationError>> restoreDelays(SharePartition partition, long fromOffset) {

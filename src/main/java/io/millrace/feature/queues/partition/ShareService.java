@@ -110,7 +110,7 @@ public final class ShareService implements SessionlessShareService {
                 .compose(partitions -> Future.all(partitions.stream()
                         .map(SharePartitionStatus::partitionId)
                         .filter(selected)
-                        .map(partition -> releaseAll(groupId, partition, false, false)
+                        .map(partition -> releaseAll(groupId, partition, true, false)
                                 .map(released -> released.fold(count -> count, moved -> 0L)))
                         .toList()))
                 .map(counts -> counts.<Long>list().stream().reduce(0L, Long::sum));

@@ -67,7 +67,7 @@ public final class DelayHeaders {
                     "The header " + name
                             + " works only on a schedule topic. To move or cancel a job, send it to one whose schedule.target is this topic.");
         }
-        if (!name.regionMatches(true, 0, "del", 0, 3) || appliesToJobs(name)) {
+        if (!name.strip().regionMatches(true, 0, "del", 0, 3) || appliesToJobs(name)) {
             return;
         }
         String letters = letters(name);

@@ -45,7 +45,7 @@ class SharePartitionTest {
     }
 
     @Test
-    void givesWholeBatchesUnlessTheLimitIsMeantExactly() {
+    void completesASmallBatchUnlessTheLimitIsMeantExactly() {
         assertThat(acquire("a", 3, 11, false)).containsExactly(new AcquiredRun(0, 19, 1));
         assertThat(acquire("b", 3, 11, true)).containsExactly(new AcquiredRun(20, 30, 1));
         assertThat(acquire("c", 1, 500, false)).containsExactly(new AcquiredRun(31, 39, 1));

@@ -7,7 +7,6 @@ import static io.millrace.security.access.Operation.READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
@@ -64,7 +63,7 @@ public final class ShareGroupResource {
             String topic,
             @Range(min = 0) int partition,
 
-            @Doc("Also makes all delayed records of the partition due now") @Nullable
+            @Doc("Also makes the records due that the queue's counts show as delayed") @Nullable
             Boolean delayed) {}
 
     record ShareReleaseResult(
@@ -143,15 +142,16 @@ public final class ShareGroupResource {
 
     private Future<List<ReleasedCount>> releaseLocal(ApiRequest request, boolean validateOnly) {
         ShareReleaseRequest target = request.bodyAs(ShareReleaseRequest.class);
+        PartitionId partition = partitionId(request, target);
+        if (cluster.image()
+                .topic(partition.topicId())
+                .filter(topic -> topic.partitions().get(partition.partition()).leader() == forwarded.nodeId())
+                .isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
         return shares.releaseAll(
-                        request.pathParameter("group"),
-                        partitionId(request, target),
-                        Boolean.TRUE.equals(target.delayed()),
-                        validateOnly)
-                .map(released -> released instanceof Outcome.Refused<Long>(OperationError error)
-                                && error.reason() == OperationError.Reason.NOT_LEADER
-                        ? List.of()
-                        : List.of(new ReleasedCount(Problems.valueOf(released))));
+                        request.pathParameter("group"), partition, Boolean.TRUE.equals(target.delayed()), validateOnly)
+                .map(released -> List.of(new ReleasedCount(Problems.valueOf(released))));
     }
 
     private PartitionId partitionId(ApiRequest request, ShareReleaseRequest target) {
