@@ -107,7 +107,7 @@ public record TopicRestoreService(
         Map<Integer, List<KeptLog>> logs = deleted.logsKept() ? await(keptLogs.check(topic.id())) : Map.of();
         TopicRestorePlan plan =
                 require(dryRunTopics.restore(new RestoreTopic(topic.name(), publicId(topic), newName, logs, true)));
-        UndrainedTransactions open = await(UndrainedTransactions.find(cluster.image(), keptLogs, topic, plan));
+        UndrainedTransactions open = UndrainedTransactions.find(cluster.image(), keptLogs, topic, plan);
         List<String> missing = concat(open.missing(), missingRemotely(plan.topic()));
         KeptRecordCounts counts = await(keptLogs.count(deleted.logsKept() ? List.of(topic.id()) : List.of()));
         return new Checked(logs, plan, counts, open.producers(), missing);

@@ -1,5 +1,7 @@
 package io.millrace.service;
 
+import static io.millrace.common.concurrent.UseCases.await;
+
 import io.millrace.common.KeptLog;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.InternalTopics;
@@ -8,7 +10,6 @@ import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.partition.logdir.KeptLogReports;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,36 +21,32 @@ import java.util.List;
  * @param missing a sentence for each partition in which one of them may have been committed
  */
 record UndrainedTransactions(List<Long> producers, List<String> missing) {
-    static Future<UndrainedTransactions> find(
+    /** A step of a use case. */
+    static UndrainedTransactions find(
             ClusterImage image, KeptLogReports logs, TopicRegistration deleted, TopicRestorePlan plan) {
         // Without coordinators, the transactions are those of another cluster.
         boolean coordinated = image.topic(InternalTopics.TRANSACTION_STATE).isPresent();
         List<Long> producers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
-        Future<?> asked = Future.succeededFuture();
         for (KeptLog log : coordinated ? plan.withOpenTransactions() : List.<KeptLog>of()) {
             int index = log.partition().partition();
             PartitionRegistration before = deleted.partitions().get(index);
             PartitionRegistration restored = plan.topic().partitions().get(index);
             SkippedMarkers outcomes = image.deletions().outcomes(deleted.id(), before, restored);
-            asked = asked.compose(previous -> logs.openTransactions(restored.leader(), log.partition()))
-                    .map(response -> {
-                        List<Long> open = response.fold(found -> found, error -> List.of());
-                        List<Long> unknown = open.stream()
-                                .filter(producer -> outcomes.find(
-                                                new SkippedMarkers.Writer(index, producer), log.lastEpoch())
-                                        .isEmpty())
-                                .toList();
-                        producers.addAll(unknown);
-                        if (open.isEmpty() || !unknown.isEmpty()) {
-                            missing.add(plan.topic().name() + "-" + index
-                                    + ": the deletion could not end the transactions from offset "
-                                    + log.openTransactionOffset()
-                                    + ". A restore aborts them in this partition, even if they were committed");
-                        }
-                        return null;
-                    });
+            List<Long> open = await(logs.openTransactions(restored.leader(), log.partition()))
+                    .fold(found -> found, error -> List.of());
+            List<Long> unknown = open.stream()
+                    .filter(producer -> outcomes.find(new SkippedMarkers.Writer(index, producer), log.lastEpoch())
+                            .isEmpty())
+                    .toList();
+            producers.addAll(unknown);
+            if (open.isEmpty() || !unknown.isEmpty()) {
+                missing.add(plan.topic().name() + "-" + index
+                        + ": the deletion could not end the transactions from offset "
+                        + log.openTransactionOffset()
+                        + ". A restore aborts them in this partition, even if they were committed");
+            }
         }
-        return asked.map(all -> new UndrainedTransactions(producers, missing));
+        return new UndrainedTransactions(producers, missing);
     }
 }
