@@ -306,16 +306,15 @@ class ControllerVerticleTest {
             vertx.timer(1_100)
                     .compose(due -> verticle.submit(state -> register(4)))
                     .onComplete(background);
-            return Future.succeededFuture();
-        }));
-        await(handle(
+            return Future.succeededFuture(); }));
+ await(background.future()); // One batch cannot register two brokers.
+ await(handle(
                 new RequestScope(RequestScope.NO_TIMEOUT, gone::get),
                 () -> verticle.submit(state -> register(2))
                         .andThen(first -> gone.set(true))
                         .compose(first -> vertx.timer(1_100))
                         .compose(due -> verticle.submit(state -> register(3)))));
 
-        await(background.future());
         assertThat(verticle.image().brokers()).containsOnlyKeys(1, 2, 3, 4);
     }
 
