@@ -15,6 +15,9 @@ class ArchitectureTest {
     static final ArchTests layers = ArchTests.in(LayerRules.class);
 
     @ArchTest
+    static final ArchTests useCases = ArchTests.in(UseCaseRules.class);
+
+    @ArchTest
     static final ArchTests libraries = ArchTests.in(LibraryRules.class);
 
     @ArchTest
