@@ -22,7 +22,7 @@ import io.millrace.cli.group.GroupCommand;
 import io.millrace.cli.group.GroupSubcommand;
 import io.millrace.cli.profile.ProfileCommand;
 import io.millrace.cli.quota.QuotaCommand;
-import io.millrace.cli.records.DumpLogCommand;
+import io.millrace.cli.records.dump.DumpLogCommand;
 import io.millrace.cli.role.RoleCommand;
 import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;

@@ -1,5 +1,6 @@
 package io.millrace.metadata;
 
+import io.millrace.metadata.mirror.MirrorOptions;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -56,7 +56,7 @@ public record ClusterImage(
     /** Key in {@link DynamicConfigs#brokers} of the values that replace built-in defaults. Users cannot alter them. */
     public static final int RECORDED_DEFAULTS = -3;
 
-    /** Key in {@link DynamicConfigs#brokers} of the {@link RegisteredDirectories}. Users cannot alter them. */
+    /** Key in {@link DynamicConfigs#brokers} of the {@code RegisteredDirectories}. Users cannot alter them. */
     public static final int LOG_DIRECTORIES = -4;
 
     /** Key in {@link DynamicConfigs#brokers} of the retention defaults that each broker last started with. Users cannot alter them. */

@@ -4,6 +4,8 @@ import io.millrace.common.Invariants;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
+import io.millrace.metadata.mirror.MirrorLink;
+import io.millrace.metadata.mirror.MirrorOptions;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;

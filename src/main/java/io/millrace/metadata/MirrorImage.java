@@ -3,6 +3,7 @@ package io.millrace.metadata;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.collection.PersistentMap;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

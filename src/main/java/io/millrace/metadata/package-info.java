@@ -1,6 +1,6 @@
 /**
- * The cluster metadata model: brokers, topics, partitions and configs as one immutable image, plus the port to
- * cluster membership. Performs no I/O. Pure. May use common, security.access,
+ * The cluster metadata model: brokers, topics, partitions and configs as one immutable image, and the
+ * changes to it. Performs no I/O. Pure. May use common, security.access,
  * security.delegation, security.login and security.quota.
  */
 @NullMarked

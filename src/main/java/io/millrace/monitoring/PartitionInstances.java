@@ -1,6 +1,6 @@
 package io.millrace.monitoring;
 
-import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.hosting.PartitionVerticles;
 import java.util.List;
 
 /**

@@ -2,11 +2,11 @@ package io.millrace.monitoring;
 
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.MetadataDelta;
-import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.MinInsyncReplicas;
+import io.millrace.metadata.delta.MetadataDelta;
+import io.millrace.metadata.delta.TopicDelta;
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.partition.append.AppendBatch;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.replica.LeaderState;
 import io.vertx.core.Context;

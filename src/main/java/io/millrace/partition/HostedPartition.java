@@ -11,6 +11,7 @@ import io.millrace.common.metrics.Traffic;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.append.AppendBatch;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.dispatch.RejectedBatchTracker;
 import io.millrace.partition.flush.StorageHealth;
@@ -24,6 +25,7 @@ import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
+import io.millrace.partition.transaction.TransactionVerifier;
 import io.millrace.partition.transaction.Unsettled;
 import io.millrace.partition.transaction.VerificationRequest;
 import io.millrace.partition.waiting.ChangeFeed;
@@ -81,7 +83,7 @@ public final class HostedPartition {
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
 
-    HostedPartition(
+    public HostedPartition(
             PartitionLog log,
             QueueBudget budget,
             PartitionOwner owner,
@@ -131,7 +133,7 @@ public final class HostedPartition {
     }
 
     /** Returns the metadata that the owner has applied. Any thread. */
-    PartitionLeadership leadership() {
+    public PartitionLeadership leadership() {
         return state.leadership();
     }
 
@@ -200,7 +202,7 @@ public final class HostedPartition {
         return remoteRange;
     }
 
-    void remoteRange(Optional<RemoteLogRange> now) {
+    public void remoteRange(Optional<RemoteLogRange> now) {
         remoteRange = now;
     }
 
@@ -314,7 +316,7 @@ public final class HostedPartition {
 
     /**
      * Queues an append without waking the owner, so that the appends of one request arrive together. The caller must
-     * then call {@link PartitionVerticles#wakeOwners}.
+     * then call {@code PartitionVerticles.wakeOwners}.
      */
     public void append(AppendBatch batch, int slot, ByteBuffer records) {
         int sizeBytes = records.remaining();
@@ -389,8 +391,8 @@ public final class HostedPartition {
     // ---- replication
 
     /**
-     * Passes the leader's fetch response to a follower. The caller must then call {@link
-     * PartitionVerticles#wakeOwners}.
+     * Passes the leader's fetch response to a follower. The caller must then call {@code
+     * PartitionVerticles.wakeOwners}.
      *
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
@@ -408,7 +410,7 @@ public final class HostedPartition {
     /**
      * Reports to the leader that a follower has everything before {@code acknowledged}, along with its log start offset
      * (-1 if not reported). The follower's log must already have been checked for divergence. The caller must then call
-     * {@link PartitionVerticles#wakeOwners}.
+     * {@code PartitionVerticles.wakeOwners}.
      */
     public void onFollowerFetch(int followerId, long brokerEpoch, int leaderEpoch, long acknowledged, long logStart) {
         inbox.enqueue(
@@ -456,13 +458,13 @@ public final class HostedPartition {
      * Makes the current owner hand this partition over as soon as no flush of it is in flight. Commands wait in the
      * meantime. The new owner runs the command queued after the handover, which completes the returned future.
      */
-    Future<Boolean> moveTo(Context caller, PartitionOwner target) {
+    public Future<Boolean> moveTo(Context caller, PartitionOwner target) {
         inbox.enqueue(writer -> writer.assignment().moveTo(target));
         return call(caller, writer -> true);
     }
 
     /** Runs {@code work} on the owner. Completes on {@code caller}. */
-    <T> Future<T> call(Context caller, Function<PartitionWriter, T> work) {
+    public <T> Future<T> call(Context caller, Function<PartitionWriter, T> work) {
         OwnerCall<T> call = new OwnerCall<>(caller, 0, work);
         command(call);
         return call.future();
@@ -472,7 +474,7 @@ public final class HostedPartition {
         return inbox;
     }
 
-    PartitionOwner owner() {
+    public PartitionOwner owner() {
         return inbox.owner();
     }
 

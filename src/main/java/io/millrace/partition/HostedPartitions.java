@@ -116,7 +116,7 @@ public final class HostedPartitions {
     }
 
     /** Publishes several partitions of one topic together, so that the array is copied only once. */
-    void add(TopicId topicId, List<HostedPartition> added) {
+    public void add(TopicId topicId, List<HostedPartition> added) {
         int length = added.stream()
                         .mapToInt(hosted -> hosted.topicPartition().partition())
                         .max()
@@ -137,7 +137,7 @@ public final class HostedPartitions {
     }
 
     /** Removes one partition of a topic. */
-    void remove(TopicId topicId, int partition) {
+    public void remove(TopicId topicId, int partition) {
         byTopic.computeIfPresent(topicId, (id, slots) -> {
             @Nullable HostedPartition[] copy = slots.clone();
             if (partition < copy.length) {
@@ -148,7 +148,7 @@ public final class HostedPartitions {
         version.incrementAndGet();
     }
 
-    void remove(TopicId topicId) {
+    public void remove(TopicId topicId) {
         byTopic.remove(topicId);
         version.incrementAndGet();
     }

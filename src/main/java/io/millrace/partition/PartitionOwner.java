@@ -3,6 +3,8 @@ package io.millrace.partition;
 import io.millrace.common.Clock;
 import io.millrace.common.Invariants;
 import io.millrace.log.AppendOutcome;
+import io.millrace.partition.append.AppendBatch;
+import io.millrace.partition.append.PendingAppends;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.flush.GroupCommit;
 import io.millrace.partition.waiting.Completions;
@@ -36,7 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>{@link #ready} and {@link #wake} are thread-safe because the ready queue is concurrent. Everything else is confined to the
  * context of this owner's verticle. At most one flush group is in flight.
  */
-final class PartitionOwner implements PendingAppends.Completer {
+public final class PartitionOwner implements PendingAppends.Completer {
     /** A duty cycle ends after this many bytes, so that the disk writes them while the next ones are appended. */
     private static final long MAX_CYCLE_BYTES = GroupCommit.PIPELINED_BYTES;
 
@@ -89,7 +91,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     }
 
     /** How many partitions are attached; any thread. */
-    int ownedCount() {
+    public int ownedCount() {
         return ownedCount.get();
     }
 
@@ -97,12 +99,12 @@ final class PartitionOwner implements PendingAppends.Completer {
      * Returns a counter that increases twice a second while this owner runs duty cycles and its fsyncs complete. Any
      * thread.
      */
-    long progress() {
+    public long progress() {
         return progress.get();
     }
 
     /** Returns how long the current flush has taken, or by how much this thread is overdue. Any thread. */
-    long delayMs() {
+    public long delayMs() {
         return Math.max(commit.runningNanos() / 1_000_000, nowMs() - lastTickMs - PartitionVerticle.REPLICA_CHECK_MS);
     }
 
@@ -153,14 +155,14 @@ final class PartitionOwner implements PendingAppends.Completer {
     }
 
     /** Schedules a duty cycle, unless one is already scheduled or nothing is queued. Any thread. */
-    void wake() {
+    public void wake() {
         if (!ready.isEmpty() && cycleScheduled.compareAndSet(false, true)) {
             context.runOnContext(ignored -> runDutyCycle());
         }
     }
 
     /** Runs a task between two duty cycles. Any thread. */
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         context.runOnContext(ignored -> task.run());
     }
 

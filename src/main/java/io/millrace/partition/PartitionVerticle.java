@@ -11,7 +11,7 @@ import io.vertx.core.VerticleBase;
  * Provides a {@link PartitionOwner} with its context and timers. Deployed once per owner as a worker verticle with its own thread, so that
  * an owner never waits for another owner's disk I/O.
  */
-final class PartitionVerticle extends VerticleBase {
+public final class PartitionVerticle extends VerticleBase {
     /** How often to check for time-based flushes. This is the granularity of flush.ms. */
     private static final long FLUSH_CHECK_MS = 200;
 
@@ -24,7 +24,7 @@ final class PartitionVerticle extends VerticleBase {
     private final Promise<PartitionOwner> owner = Promise.promise();
     private boolean stopped;
 
-    PartitionVerticle(Clock clock, Flusher flusher, BrokerConfig config, ReplicaPorts ports) {
+    public PartitionVerticle(Clock clock, Flusher flusher, BrokerConfig config, ReplicaPorts ports) {
         this.clock = clock;
         this.flusher = flusher;
         this.config = config;
@@ -32,7 +32,7 @@ final class PartitionVerticle extends VerticleBase {
     }
 
     /** The owner, once this verticle has started. */
-    Future<PartitionOwner> owner() {
+    public Future<PartitionOwner> owner() {
         return owner.future();
     }
 

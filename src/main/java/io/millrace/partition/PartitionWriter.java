@@ -7,6 +7,8 @@ import io.millrace.log.FlushTicket;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.FutureReplica;
 import io.millrace.log.directory.LogMoves;
+import io.millrace.partition.append.RestoreRules;
+import io.millrace.partition.append.SourceAppends;
 import io.millrace.partition.flush.FlushMember;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ProgressPublisher}. Commands address the part that they concern. This class passes the owner's duty cycles, ticks and flushes on
  * to the parts.
  */
-final class PartitionWriter implements FlushMember {
+public final class PartitionWriter implements FlushMember {
 
     private final HostedPartition partition;
     private final PartitionLog partitionLog;
@@ -108,7 +110,7 @@ final class PartitionWriter implements FlushMember {
         return followers;
     }
 
-    RoleChanges roles() {
+    public RoleChanges roles() {
         return roles;
     }
 
@@ -144,7 +146,7 @@ final class PartitionWriter implements FlushMember {
     }
 
     /** Returns whether this broker leads in the epoch, and no other replica can be in the ISR or the ELR. */
-    boolean isLastEligibleReplica(int leaderEpoch) {
+    public boolean isLastEligibleReplica(int leaderEpoch) {
         return state.isServing()
                 && state.leaderEpoch() == leaderEpoch
                 && state.leader().electableFollowers().isEmpty()

@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.partition.append.AppendBatch;
 import io.millrace.partition.dispatch.QueueBudget;
 import java.nio.ByteBuffer;
 

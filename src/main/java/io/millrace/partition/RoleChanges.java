@@ -3,6 +3,7 @@ package io.millrace.partition;
 import io.millrace.common.OperationError;
 import io.millrace.log.PartitionLog;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.append.RestoreRules;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.RemoteLogAlignment;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Moves a replica from one role to the next: into a new leader epoch, offline, or off this broker. Each change fails the requests
  * that can no longer succeed, and publishes the new role. Owned by the partition's context.
  */
-final class RoleChanges {
+public final class RoleChanges {
     private static final Logger log = LoggerFactory.getLogger(RoleChanges.class);
 
     private final HostedPartition partition;
@@ -58,7 +59,7 @@ final class RoleChanges {
     }
 
     /** Starts a new leader epoch, or applies a newer registration within the current one. Ignores stale updates. */
-    boolean apply(PartitionLeadership leadership) {
+    public boolean apply(PartitionLeadership leadership) {
         if (leadership.leaderEpoch() < state.leaderEpoch()) {
             return false;
         }
@@ -105,7 +106,7 @@ final class RoleChanges {
     }
 
     /** Starts the leader epoch in the log, if this broker is to accept appends in it. */
-    static void prepareLog(PartitionLog log, PartitionLeadership leadership, Optional<RemoteLogRange> remote)
+    public static void prepareLog(PartitionLog log, PartitionLeadership leadership, Optional<RemoteLogRange> remote)
             throws IOException {
         if (leadership.isLeader()) {
             log.truncation().acceptGap();
@@ -133,7 +134,7 @@ final class RoleChanges {
     }
 
     /** Removes the replica permanently. */
-    boolean retire(OperationError reason) {
+    public boolean retire(OperationError reason) {
         state.retire();
         partition.setFaulty(false);
         markDown(reason);

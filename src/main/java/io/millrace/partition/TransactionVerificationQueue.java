@@ -3,6 +3,7 @@ package io.millrace.partition;
 import io.millrace.common.OperationError;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.partition.transaction.ProduceTransaction;
 import io.millrace.partition.transaction.VerificationRequest;
 import java.io.IOException;
 import java.util.ArrayList;

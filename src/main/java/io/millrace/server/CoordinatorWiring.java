@@ -12,7 +12,7 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.partition.transaction.TransactionMarkers;
 import java.util.ArrayList;

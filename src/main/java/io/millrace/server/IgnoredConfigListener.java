@@ -2,7 +2,7 @@ package io.millrace.server;
 
 import io.millrace.common.config.IgnoredKafkaConfigs;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.List;

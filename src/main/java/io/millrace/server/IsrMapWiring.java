@@ -11,7 +11,7 @@ import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.feature.BrokerServices;
 import io.millrace.http.HealthCheck;
 import io.millrace.log.directory.LogManager.LogDirState;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.monitoring.LogDirReports;
 import io.millrace.monitoring.NodeHistory;
 import io.millrace.monitoring.NodeSample;

@@ -6,7 +6,7 @@ import io.millrace.common.memory.HeapUse;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources;
-import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.config.EffectiveConfigs;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.ControllerTasks;
 import io.millrace.metadata.runtime.ControllerBackgroundTasks;

@@ -22,7 +22,7 @@ import io.millrace.coordinator.transaction.service.TransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.ShardHosts;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.service.HostedTransactionMarkers;

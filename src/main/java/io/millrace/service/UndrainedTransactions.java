@@ -4,11 +4,11 @@ import static io.millrace.common.concurrent.UseCases.await;
 
 import io.millrace.common.KeptLog;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.partition.logdir.KeptLogReports;
 import java.util.ArrayList;
 import java.util.List;

@@ -94,7 +94,7 @@ final class CodingRules {
             "monitoring.audit.TopicDelivery",
             "monitoring.clients.ClientTable",
             "monitoring.clients.TopicActivity",
-            "partition.RestoreRules",
+            "partition.append.RestoreRules",
             "partition.disk.DeletedTopicPurger",
             "partition.housekeeping.Compaction",
             "partition.housekeeping.LogScrubber",

@@ -22,6 +22,10 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import io.millrace.log.file.SetAsideLog;
+import io.millrace.partition.PartitionOwner;
+import io.millrace.partition.PartitionVerticle;
+import io.millrace.partition.PartitionWriter;
+import io.millrace.partition.RoleChanges;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,6 +161,18 @@ final class LayerRules {
             .dependOnClassesThat(resideInAnyPackage(ours("log.[file|segment|salvage].."))
                     .and(not(JavaClass.Predicates.belongToAnyOf(
                             DestructionReason.class, RecordDestruction.class, SetAsideLog.class))));
+
+    /** These are public only for the pool of owners. Other code asks a {@code HostedPartition}. */
+    @ArchTest
+    static final ArchRule ownersStayBehindTheirPartitions = noClasses()
+            .that()
+            .resideOutsideOfPackages(ours("partition", "partition.[hosting|leadership]"))
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(
+                    PartitionOwner.class, PartitionVerticle.class, PartitionWriter.class, RoleChanges.class));
+
+    @ArchTest
+    static final ArchRule appendsStayInThePartitionLayer = usedOnlyBy("partition.append", "partition..");
 
     @ArchTest
     static final ArchRule groupStateStaysInItsCoordinator =

@@ -35,7 +35,8 @@ final class UseCaseRules {
     @ArchTest
     static final ArchRule onlyServicesRunUseCases = noClasses()
             .that()
-            .resideOutsideOfPackages(ours("common.concurrent", "service", "metadata.service", "feature.*.service", "feature.*.runtime"))
+            .resideOutsideOfPackages(
+                    ours("common.concurrent", "service", "metadata.service", "feature.*.service", "feature.*.runtime"))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(UseCases.class)
@@ -46,9 +47,11 @@ final class UseCaseRules {
         onlyListed(
                 "chains-steps.txt",
                 classes,
-                TRANSLATORS.and(TRANSPORT.negate()).and(type -> type.getMethodCallsFromSelf().stream()
-                        .anyMatch(call -> call.getTargetOwner().isAssignableTo(Future.class)
-                                && CHAINING.contains(call.getName()))),
+                TRANSLATORS
+                        .and(TRANSPORT.negate())
+                        .and(type -> type.getMethodCallsFromSelf().stream()
+                                .anyMatch(call -> call.getTargetOwner().isAssignableTo(Future.class)
+                                        && CHAINING.contains(call.getName()))),
                 "chain asynchronous steps. Move the use case to a service");
     }
 
@@ -62,7 +65,8 @@ final class UseCaseRules {
                         .and(resideInAnyPackage(ours("feature.*..")))
                         .and(type -> !type.isAssignableTo(BrokerFeature.class))
                         .and(type -> type.getDirectDependenciesFromSelf().stream()
-                                .anyMatch(used -> resideInAnyPackage(ours("http..")).test(used.getTargetClass()))),
+                                .anyMatch(used ->
+                                        resideInAnyPackage(ours("http..")).test(used.getTargetClass()))),
                 "use the HTTP layer although they are no routes. Return an Outcome, and translate it in the route");
     }
 

@@ -14,6 +14,7 @@ import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.append.AppendBatch;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.retention.ReaderHold;

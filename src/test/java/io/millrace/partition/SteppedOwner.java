@@ -11,6 +11,7 @@ import io.millrace.log.PartitionLog;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.proposal.IsrMember;
 import io.millrace.metadata.controller.proposal.IsrOutcome;
+import io.millrace.partition.append.AppendBatch;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.retention.ReaderHold;

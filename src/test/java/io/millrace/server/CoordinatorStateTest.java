@@ -1,7 +1,7 @@
 package io.millrace.server;
 
-import static io.millrace.metadata.InternalTopics.CONSUMER_OFFSETS;
-import static io.millrace.metadata.InternalTopics.TRANSACTION_STATE;
+import static io.millrace.metadata.internaltopic.InternalTopics.CONSUMER_OFFSETS;
+import static io.millrace.metadata.internaltopic.InternalTopics.TRANSACTION_STATE;
 import static io.millrace.testkit.ClientSession.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,7 +2,7 @@ package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.InternalTopicDefinition;
+import io.millrace.metadata.internaltopic.InternalTopicDefinition;
 import io.millrace.testkit.HttpProbe;
 import java.util.ArrayList;
 import java.util.Collections;

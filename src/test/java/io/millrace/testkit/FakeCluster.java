@@ -2,8 +2,8 @@ package io.millrace.testkit;
 
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.Membership;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.metadata.store.CommitOutcome;
 import java.io.IOException;

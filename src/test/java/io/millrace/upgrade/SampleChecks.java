@@ -2,7 +2,7 @@ package io.millrace.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;

@@ -6,7 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.config.topic.ScheduleSettings;
-import io.millrace.metadata.DlqSources;
+import io.millrace.metadata.topic.DlqSources;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAccess;
 import io.millrace.security.access.AclEntry;

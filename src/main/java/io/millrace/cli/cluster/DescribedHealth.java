@@ -1,8 +1,8 @@
 package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.ClientErrors;
-import io.millrace.metadata.BrokenLink;
 import io.millrace.metadata.Demotion;
+import io.millrace.metadata.broker.BrokenLink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -18,7 +18,7 @@ public record ConsumedRecord(
         @Nullable ByteBuffer value,
         List<RecordHeader> headers) {
 
-    static ConsumedRecord of(ConsumerRecord<byte[], byte[]> record) {
+    public static ConsumedRecord of(ConsumerRecord<byte[], byte[]> record) {
         List<RecordHeader> headers = new ArrayList<>();
         for (Header header : record.headers().toArray()) {
             headers.add(new RecordHeader(header.key(), wrap(header.value())));

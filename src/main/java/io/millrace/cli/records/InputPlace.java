@@ -7,7 +7,7 @@ package io.millrace.cli.records;
  * @param number starts at 1
  */
 public record InputPlace(String unit, long number) {
-    static InputPlace line(long number) {
+    public static InputPlace line(long number) {
         return new InputPlace("Line", number);
     }
 

@@ -12,7 +12,7 @@ public final class LineFormat {
     private final Optional<byte[]> nullMarker;
     private final Optional<byte[]> fixedKey;
 
-    LineFormat(Optional<String> keySeparator, Optional<String> nullMarker, Optional<String> fixedKey) {
+    public LineFormat(Optional<String> keySeparator, Optional<String> nullMarker, Optional<String> fixedKey) {
         this.keySeparator = keySeparator.map(LineFormat::utf8);
         this.nullMarker = nullMarker.map(LineFormat::utf8);
         this.fixedKey = fixedKey.map(LineFormat::utf8);
@@ -27,7 +27,7 @@ public final class LineFormat {
      *
      * @param where the location of the line, used at the start of an error message
      */
-    KeyValue parse(byte[] line, InputPlace where) {
+    public KeyValue parse(byte[] line, InputPlace where) {
         if (keySeparator.isEmpty()) {
             return new KeyValue(fixedKey.orElse(null), orNull(line));
         }

@@ -1,5 +1,6 @@
 /**
- * The commands about records: {@code produce}, {@code consume} and {@code dump-log}.
+ * The formats, filters and serializers that the broker and its features supply to {@code produce} and {@code consume}.
+ * Each command about records has a subpackage.
  */
 @NullMarked
 package io.millrace.cli.records;

@@ -12,7 +12,7 @@ import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.source.Quantity;
 import io.millrace.common.config.topic.RetentionChange;
 import io.millrace.common.text.Redaction;
-import io.millrace.metadata.TopicChangeWarnings;
+import io.millrace.metadata.topic.TopicChangeWarnings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

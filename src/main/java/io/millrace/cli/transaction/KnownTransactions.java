@@ -2,7 +2,7 @@ package io.millrace.cli.transaction;
 
 import io.millrace.cli.client.OutageWatch;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.millrace.cli.client.OfflinePartitions;
 import io.millrace.cli.client.OutageWatch;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.millrace.cluster.health;
 
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.millrace.cluster.isrmap;
 
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.util.Set;
 import java.util.stream.Collectors;
 

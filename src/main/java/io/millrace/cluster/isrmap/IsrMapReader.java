@@ -2,7 +2,7 @@ package io.millrace.cluster.isrmap;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

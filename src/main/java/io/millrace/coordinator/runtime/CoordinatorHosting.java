@@ -2,12 +2,12 @@ package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.CoordinatorHeap;
-import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

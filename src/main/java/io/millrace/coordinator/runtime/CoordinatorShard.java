@@ -9,7 +9,7 @@ import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.millrace.partition.waiting.ExpiryTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

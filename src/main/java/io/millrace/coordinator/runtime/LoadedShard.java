@@ -11,7 +11,7 @@ import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.log.AppendOutcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

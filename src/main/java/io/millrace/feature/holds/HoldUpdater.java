@@ -2,9 +2,9 @@ package io.millrace.feature.holds;
 
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
-import io.millrace.partition.ConfiguredPartitions;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.disk.DiskSpaceMonitor;
+import io.millrace.partition.hosting.ConfiguredPartitions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

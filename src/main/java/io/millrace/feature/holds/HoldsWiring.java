@@ -10,7 +10,7 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
-import io.millrace.partition.ConfiguredPartitions;
+import io.millrace.partition.hosting.ConfiguredPartitions;
 import io.millrace.partition.retention.PartitionHold;
 import java.util.List;
 

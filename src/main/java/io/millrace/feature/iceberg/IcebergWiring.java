@@ -29,7 +29,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.service.BrokerDataCheck;
 import io.millrace.metadata.service.UserService;

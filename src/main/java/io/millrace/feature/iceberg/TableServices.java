@@ -25,7 +25,7 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.service.BrokerDataCheck.Departure;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.partition.disk.DiskSpaceMonitor;

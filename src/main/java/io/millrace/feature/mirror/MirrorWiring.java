@@ -21,7 +21,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.security.plugin.SaslPlugins;
 import io.vertx.core.Promise;

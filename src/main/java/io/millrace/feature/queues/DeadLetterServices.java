@@ -11,7 +11,7 @@ import io.millrace.feature.queues.partition.AcknowledgementMetrics;
 import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
 import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.http.cluster.RoutedAppends;
-import io.millrace.metadata.DlqSources;
+import io.millrace.metadata.topic.DlqSources;
 import io.vertx.core.Vertx;
 
 /** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */

@@ -12,7 +12,7 @@ import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.feature.queues.cli.GroupDeadLetterCommand;
 import io.millrace.feature.queues.cli.QueueCommand;
 import io.millrace.feature.queues.restore.ShareStateCorrection;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 
 /** Share consumers and dead-letter queues. Stateless. */
 public final class QueuesFeature implements Feature {

@@ -48,7 +48,7 @@ import io.millrace.http.consumers.HttpConsumerType;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -28,7 +28,7 @@ import io.millrace.feature.queues.state.RoutedShareStates;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.feature.queues.state.ShareStateTrimmer;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.OffsetService;

@@ -17,7 +17,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LastBackup;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.kafka.net.SocketWorkers;
-import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.config.EffectiveConfigs;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.ReadSource;
 import io.millrace.service.RemoteRecordsCheck;

@@ -33,7 +33,7 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.service.DeletionDrain;
 import io.vertx.core.Future;

@@ -7,7 +7,7 @@ import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.text.OneLine;
 import io.millrace.common.text.Redaction;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

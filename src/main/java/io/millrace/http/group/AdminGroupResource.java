@@ -19,7 +19,7 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.service.GroupAdminService;
 import io.millrace.service.OffsetResetService;

@@ -17,7 +17,7 @@ import io.millrace.http.cluster.Sorting;
 import io.millrace.http.group.GroupPage.Row;
 import io.millrace.http.json.ApiJson;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;

@@ -4,7 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.stream.EventPositions.Checkpoint;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;

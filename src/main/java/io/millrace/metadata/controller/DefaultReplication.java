@@ -2,9 +2,9 @@ package io.millrace.metadata.controller;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.metadata.config.EffectiveConfigs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

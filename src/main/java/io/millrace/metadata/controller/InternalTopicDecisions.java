@@ -1,6 +1,6 @@
 package io.millrace.metadata.controller;
 
-import static io.millrace.metadata.InternalTopicDefinition.PROTECTION_KEY;
+import static io.millrace.metadata.internaltopic.InternalTopicDefinition.PROTECTION_KEY;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
@@ -10,11 +10,11 @@ import io.millrace.common.config.ConfigValue;
 import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
-import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.EffectiveConfigs;
+import io.millrace.metadata.internaltopic.InternalTopicDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

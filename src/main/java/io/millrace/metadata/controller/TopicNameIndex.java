@@ -2,8 +2,8 @@ package io.millrace.metadata.controller;
 
 import io.millrace.common.collection.PersistentMap;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.topic.TopicNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

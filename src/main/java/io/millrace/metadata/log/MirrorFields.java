@@ -1,10 +1,10 @@
 package io.millrace.metadata.log;
 
 import io.millrace.metadata.MetadataChange.AclsChanged;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.MirrorTopic;
-import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.mirror.MirrorLink;
+import io.millrace.metadata.mirror.MirrorOptions;
+import io.millrace.metadata.mirror.NameFilter;
 import io.millrace.security.access.AclEntry;
 import java.io.DataInput;
 import java.io.DataOutput;

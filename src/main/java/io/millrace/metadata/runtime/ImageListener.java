@@ -1,6 +1,6 @@
 package io.millrace.metadata.runtime;
 
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.vertx.core.Future;
 
 /** A component that applies metadata images, such as the one that hosts partitions. */

@@ -7,7 +7,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.DeletionImage;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;

@@ -6,7 +6,7 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.text.WireStrings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
+import io.millrace.metadata.delta.MetadataDelta;
+import io.millrace.metadata.delta.TopicDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 

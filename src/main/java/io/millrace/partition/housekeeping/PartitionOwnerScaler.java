@@ -1,9 +1,9 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.hosting.PartitionVerticles;
 import io.vertx.core.Future;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;

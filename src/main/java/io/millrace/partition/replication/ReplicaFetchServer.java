@@ -3,7 +3,7 @@ package io.millrace.partition.replication;
 import io.millrace.common.Clock;
 import io.millrace.common.metrics.Latency;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.hosting.PartitionVerticles;
 import io.millrace.partition.replication.ReplicaMessages.MalformedMessageException;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;

@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

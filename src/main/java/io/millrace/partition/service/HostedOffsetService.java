@@ -10,7 +10,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Context;

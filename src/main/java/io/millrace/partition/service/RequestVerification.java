@@ -2,9 +2,9 @@ package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.TransactionVerifier;
 import io.millrace.partition.transaction.TransactionCheck;
 import io.millrace.partition.transaction.TransactionVerification;
+import io.millrace.partition.transaction.TransactionVerifier;
 import io.millrace.partition.transaction.VerificationRequest;
 import io.vertx.core.Context;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.millrace.partition.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package io.millrace.server.bootstrap;
 
 import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.metadata.store.ClusterStore;
 import io.vertx.core.Vertx;
 import java.util.Optional;

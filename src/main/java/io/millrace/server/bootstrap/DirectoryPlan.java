@@ -7,7 +7,7 @@ import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.directory.RestoreDirectories;
-import io.millrace.metadata.RegisteredDirectories;
+import io.millrace.metadata.broker.RegisteredDirectories;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.MetadataLogOrigin;
 import java.io.IOException;

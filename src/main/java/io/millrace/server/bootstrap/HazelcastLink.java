@@ -13,7 +13,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.StartupSteps;
 import io.millrace.kafka.net.http.GuardedTransport;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.store.ClusterStore;

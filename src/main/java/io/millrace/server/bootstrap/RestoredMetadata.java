@@ -6,7 +6,7 @@ import io.millrace.log.directory.DirectoryContents;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.RegisteredDirectories;
+import io.millrace.metadata.broker.RegisteredDirectories;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
 import io.millrace.metadata.log.MetadataLogOrigin;

@@ -2,7 +2,7 @@ package io.millrace.server.member;
 
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.Demotion;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.Optional;

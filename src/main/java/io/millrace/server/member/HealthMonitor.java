@@ -16,7 +16,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.FailureDetectionConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.ControllerVerticle;

@@ -1,6 +1,6 @@
 package io.millrace.server.member;
 
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,7 +3,7 @@ package io.millrace.server.member;
 import io.millrace.common.Clock;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,7 +5,7 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.Membership;
+import io.millrace.metadata.broker.Membership;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.quorum.Majority;

@@ -13,7 +13,7 @@ import io.millrace.log.directory.StoredLogs;
 import io.millrace.log.file.SetAsideLog;
 import io.millrace.log.recovery.LogSurvey;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.RegisteredDirectories;
+import io.millrace.metadata.broker.RegisteredDirectories;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.quorum.MetadataLogState;
 import io.millrace.server.bootstrap.BrokerBootstrap;

@@ -19,7 +19,7 @@ import io.millrace.log.directory.StoredLogs;
 import io.millrace.log.recovery.LogSurvey;
 import io.millrace.log.wal.WalRecovery;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.RegisteredDirectories;
+import io.millrace.metadata.broker.RegisteredDirectories;
 import io.millrace.metadata.quorum.MetadataLogState;
 import io.millrace.server.adoption.KafkaMetadataLog;
 import io.millrace.server.bootstrap.DirectoryPlan;

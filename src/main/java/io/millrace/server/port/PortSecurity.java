@@ -11,7 +11,7 @@ import io.millrace.http.HealthCheck;
 import io.millrace.kafka.net.security.ListenerSecurity;
 import io.millrace.kafka.net.security.SaslPolicy;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.security.delegation.ClusterTokenDirectory;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;

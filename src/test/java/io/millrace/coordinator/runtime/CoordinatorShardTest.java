@@ -28,7 +28,7 @@ import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.partition.HostedPartition;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;

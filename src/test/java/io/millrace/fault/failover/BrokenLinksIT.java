@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.failover.LinkCut.Direction;
 import io.millrace.fault.failover.LinkCut.Ports;
-import io.millrace.metadata.BrokenLink;
-import io.millrace.metadata.BrokenLink.Port;
+import io.millrace.metadata.broker.BrokenLink;
+import io.millrace.metadata.broker.BrokenLink.Port;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.millrace.fault.failover;
 
 import io.millrace.fault.power.VolatileDisk;
-import io.millrace.metadata.BrokenLink.Port;
+import io.millrace.metadata.broker.BrokenLink.Port;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;

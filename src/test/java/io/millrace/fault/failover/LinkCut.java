@@ -1,6 +1,6 @@
 package io.millrace.fault.failover;
 
-import io.millrace.metadata.BrokenLink.Port;
+import io.millrace.metadata.broker.BrokenLink.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.millrace.fault.failover;
 
 import io.millrace.fault.failover.FailoverRun.Measurement;
 import io.millrace.fault.failover.LateConsumers.Start;
-import io.millrace.metadata.BrokenLink;
-import io.millrace.metadata.BrokenLink.Port;
+import io.millrace.metadata.broker.BrokenLink;
+import io.millrace.metadata.broker.BrokenLink.Port;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.Slack;

@@ -1,6 +1,6 @@
 package io.millrace.fault.failover;
 
-import io.millrace.metadata.BrokenLink;
+import io.millrace.metadata.broker.BrokenLink;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;

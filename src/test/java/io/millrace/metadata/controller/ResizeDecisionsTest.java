@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration.State;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.controller.placement.ResizePlan;
 import io.millrace.metadata.controller.placement.StalledReassignments;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -16,12 +16,12 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
-import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.TopicSelector;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.metadata.store.CommitOutcome;
@@ -306,9 +306,10 @@ class ControllerVerticleTest {
             vertx.timer(1_100)
                     .compose(due -> verticle.submit(state -> register(4)))
                     .onComplete(background);
-            return Future.succeededFuture(); }));
- await(background.future()); // One batch cannot register two brokers.
- await(handle(
+            return Future.succeededFuture();
+        }));
+        await(background.future()); // One batch cannot register two brokers.
+        await(handle(
                 new RequestScope(RequestScope.NO_TIMEOUT, gone::get),
                 () -> verticle.submit(state -> register(2))
                         .andThen(first -> gone.set(true))

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.health.ReachableMembers;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.metadata.BrokenLink;
-import io.millrace.metadata.BrokenLink.Port;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.Membership;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.broker.BrokenLink;
+import io.millrace.metadata.broker.BrokenLink.Port;
+import io.millrace.metadata.broker.Membership;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import java.util.List;

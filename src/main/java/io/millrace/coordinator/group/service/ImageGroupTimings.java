@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.service;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.coordinator.group.common.ConsumerTimings;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.StreamsConfig;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.common.StreamsSettings;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;

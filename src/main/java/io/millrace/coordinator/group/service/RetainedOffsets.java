@@ -6,8 +6,8 @@ import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.EffectiveConfigs;
 import java.time.Duration;
 import java.util.function.Supplier;
 

@@ -6,7 +6,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Future;

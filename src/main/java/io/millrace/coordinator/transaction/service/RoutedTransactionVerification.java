@@ -10,7 +10,7 @@ import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.partition.transaction.TransactionCheck;
 import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;

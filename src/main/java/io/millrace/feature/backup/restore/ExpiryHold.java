@@ -17,7 +17,7 @@ import io.millrace.log.RetentionHold;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.RestoreHold;
+import io.millrace.metadata.config.RestoreHold;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.runtime.MetadataCommands;

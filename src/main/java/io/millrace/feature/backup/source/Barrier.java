@@ -3,7 +3,7 @@ package io.millrace.feature.backup.source;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.OwnerPause;
+import io.millrace.partition.hosting.OwnerPause;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;

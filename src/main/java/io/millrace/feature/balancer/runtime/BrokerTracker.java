@@ -2,9 +2,9 @@ package io.millrace.feature.balancer.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicDelta;
+import io.millrace.metadata.delta.MetadataDelta;
+import io.millrace.metadata.delta.TopicDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.HashMap;

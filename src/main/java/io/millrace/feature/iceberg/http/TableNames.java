@@ -8,7 +8,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.millrace.feature.iceberg.runtime.TableShards;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.service.BrokerDataCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;

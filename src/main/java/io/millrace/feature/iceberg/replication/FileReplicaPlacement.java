@@ -6,9 +6,9 @@ import io.millrace.feature.iceberg.runtime.TableUpdater;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.Comparator;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.millrace.common.text.Amounts;
 import io.millrace.feature.iceberg.replication.FileListRequests.Selection;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.service.BrokerDataCheck;
 import io.vertx.core.Future;
 import java.util.ArrayList;

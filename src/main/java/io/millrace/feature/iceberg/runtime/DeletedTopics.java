@@ -2,9 +2,9 @@ package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.config.topic.TableSettings;
-import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;

@@ -2,8 +2,8 @@ package io.millrace.feature.mirror.controller;
 
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

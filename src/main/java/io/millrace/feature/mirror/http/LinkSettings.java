@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.http;
 
 import io.millrace.http.json.Doc;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.util.List;
 
 /** The settings of a link, without the client configs of the source, which can contain passwords. Immutable. */

@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.runtime;
 
 import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.util.function.Consumer;
 
 /** Creates clients for source clusters. */

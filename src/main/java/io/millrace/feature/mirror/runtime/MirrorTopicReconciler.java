@@ -4,7 +4,7 @@ import io.millrace.common.Outcome;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.controller.SourceTopic;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
 import io.millrace.http.AsyncLoop;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.millrace.feature.mirror.runtime;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.controller.MirrorConfigSync;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.millrace.feature.mirror.source;
 
 import io.millrace.common.ByteRateLimiter;
 import io.millrace.common.Clock;
-import io.millrace.metadata.MirrorOptions;
+import io.millrace.metadata.mirror.MirrorOptions;
 
 /**
  * The pause state and rate limit of a fetch stream. Bytes are counted on arrival, because a response contains at least

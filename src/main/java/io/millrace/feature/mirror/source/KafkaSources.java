@@ -3,7 +3,7 @@ package io.millrace.feature.mirror.source;
 import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
 import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSources;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.security.plugin.SaslPlugins;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;

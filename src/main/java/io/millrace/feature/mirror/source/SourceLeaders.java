@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.source;
 
 import io.millrace.common.TopicId;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;

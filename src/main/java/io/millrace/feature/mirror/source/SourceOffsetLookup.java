@@ -1,6 +1,6 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.partition.replica.FetchPoint;
 import java.util.List;
 import java.util.function.LongConsumer;

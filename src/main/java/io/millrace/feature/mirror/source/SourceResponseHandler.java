@@ -3,7 +3,7 @@ package io.millrace.feature.mirror.source;
 import io.millrace.common.Outcome;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.service.FetchedPartition;

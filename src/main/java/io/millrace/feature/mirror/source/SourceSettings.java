@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.source;
 
 import io.millrace.common.text.PropertiesFile;
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -4,7 +4,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.common.ShareTimings;
-import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.delta.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;

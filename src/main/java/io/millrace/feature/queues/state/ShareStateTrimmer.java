@@ -8,7 +8,7 @@ import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.millrace.feature.queues.coordinator.Checkpoint;
 import io.millrace.feature.queues.coordinator.ShareEvent;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;

@@ -1,7 +1,7 @@
 package io.millrace.feature.resources.file;
 
-import io.millrace.metadata.DlqSources;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
+import io.millrace.metadata.topic.DlqSources;
 
 /** What the cluster manages itself, and is therefore neither exported nor pruned. Stateless. */
 public final class Unmanaged {

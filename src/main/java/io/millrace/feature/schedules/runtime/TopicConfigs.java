@@ -4,8 +4,8 @@ import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.EffectiveConfigs;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -2,7 +2,7 @@ package io.millrace.feature.testing.fault;
 
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
-import io.millrace.metadata.TopicNames;
+import io.millrace.metadata.topic.TopicNames;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import io.millrace.feature.tiering.runtime.ClaimFiles;
 import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.log.directory.RestoreLayout;
-import io.millrace.metadata.ScheduleTopics;
+import io.millrace.metadata.topic.ScheduleTopics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

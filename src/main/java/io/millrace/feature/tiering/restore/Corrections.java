@@ -3,7 +3,7 @@ package io.millrace.feature.tiering.restore;
 import io.millrace.coordinator.restore.CorrectedLog;
 import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;

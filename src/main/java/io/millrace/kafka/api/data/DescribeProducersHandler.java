@@ -9,7 +9,7 @@ import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.metadata.TopicNames;
+import io.millrace.metadata.topic.TopicNames;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;

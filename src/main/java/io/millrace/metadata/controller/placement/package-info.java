@@ -1,6 +1,6 @@
 /**
- * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common, security.access, metadata and
- * metadata.controller.replica.
+ * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common,
+ * security.access, metadata, metadata.controller.replica and metadata.internaltopic.
  */
 @NullMarked
 package io.millrace.metadata.controller.placement;

@@ -5,9 +5,9 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.EffectiveConfigs;
+import io.millrace.metadata.internaltopic.InternalTopics;
 import java.util.Map;
 import java.util.Optional;
 

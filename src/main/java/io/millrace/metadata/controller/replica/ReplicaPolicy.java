@@ -3,10 +3,10 @@ package io.millrace.metadata.controller.replica;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.EffectiveConfigs;
-import io.millrace.metadata.InternalTopicDefinition;
-import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.config.EffectiveConfigs;
+import io.millrace.metadata.config.MinInsyncReplicas;
+import io.millrace.metadata.internaltopic.InternalTopicDefinition;
 import java.util.Map;
 
 /** The settings that govern the elections of one topic. Immutable. */

@@ -1,6 +1,6 @@
 package io.millrace.metadata.controller.rollback;
 
-import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.mirror.MirrorLink;
 
 /**
  * Places blocks of producer IDs so that they are unused even if the metadata has forgotten earlier blocks. A restored

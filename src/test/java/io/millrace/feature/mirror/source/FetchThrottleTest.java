@@ -2,7 +2,7 @@ package io.millrace.feature.mirror.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.MirrorOptions;
+import io.millrace.metadata.mirror.MirrorOptions;
 import org.junit.jupiter.api.Test;
 
 class FetchThrottleTest {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.mirror.MirrorLink;
+import io.millrace.metadata.mirror.NameFilter;
 import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
 import java.io.InputStream;

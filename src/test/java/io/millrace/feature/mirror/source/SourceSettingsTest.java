@@ -3,8 +3,8 @@ package io.millrace.feature.mirror.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.mirror.MirrorLink;
+import io.millrace.metadata.mirror.NameFilter;
 import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@ import io.millrace.log.record.RecordSlice;
 import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.LeadershipCheck;
+import io.millrace.partition.leadership.LeadershipCheck;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;

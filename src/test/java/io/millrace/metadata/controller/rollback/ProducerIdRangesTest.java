@@ -1,7 +1,7 @@
 package io.millrace.metadata.controller.rollback;
 
-import static io.millrace.metadata.MirrorLink.PRODUCER_ID_RANGE_SIZE;
 import static io.millrace.metadata.controller.Controller.PRODUCER_ID_BLOCK;
+import static io.millrace.metadata.mirror.MirrorLink.PRODUCER_ID_RANGE_SIZE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

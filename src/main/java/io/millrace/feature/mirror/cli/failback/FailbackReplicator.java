@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.cli.failback;
 
-import io.millrace.cli.records.BoundedConsumer;
-import io.millrace.cli.records.SendWindow;
+import io.millrace.cli.records.consume.BoundedConsumer;
+import io.millrace.cli.records.produce.SendWindow;
 import io.millrace.common.SystemClock;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup;
