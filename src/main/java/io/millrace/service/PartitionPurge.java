@@ -10,6 +10,7 @@ import io.millrace.common.RecordAmount;
 import io.millrace.common.concurrent.UseCases;
 import io.millrace.common.concurrent.UseCases.Rejection;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.monitoring.LeaderRecords;
 import io.millrace.monitoring.LeaderRecords.Counted;
 import io.millrace.monitoring.LeaderRecords.Range;
@@ -49,6 +50,9 @@ public record PartitionPurge(Vertx vertx, OffsetService offsets, LeaderRecords r
 
     /** The partitions are purged in parallel, and fail independently. */
     public Future<List<Purged>> purge(TopicRegistration topic, Map<Integer, Bound> bounds, boolean dryRun) {
+        if (!dryRun) {
+            RequestScope.onOtherChange(); // Only a partition with remote segments changes the metadata.
+        }
         // On one context, their lookups share the confirmation of this broker's leadership.
         return UseCases.run(vertx, () -> {
             List<Future<Purged>> purged = new ArrayList<>();

@@ -92,7 +92,7 @@ public final class RequestScope {
         }
     }
 
-    /** Tells the current request, if there is one, that it has changed something other than metadata, such as a group. */
+    /** Tells the current request, if there is one, that it changes something other than metadata, such as a group or a log. */
     public static void onOtherChange() {
         RequestScope scope = current();
         if (scope != null) {

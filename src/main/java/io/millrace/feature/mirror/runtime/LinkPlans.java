@@ -81,7 +81,8 @@ public final class LinkPlans {
     Plan plan(MirrorLink wanted, boolean existing, AclsAndQuotas limits) {
         try (MirrorSource source = open.openForPreview(wanted)) {
             List<RemoteTopic> found = await(source.topics(wanted.topics()::matches));
-            List<Outcome<String>> outcomes = decide(wanted, found, existing);
+            List<Outcome<String>> outcomes = await(decide(wanted, found, existing))
+                    .fold(topics -> topics, error -> refused(error, found.size()));
             Future<Map<String, Long>> sizes = source.sizes(
                             found.stream().map(RemoteTopic::name).toList())
                     .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
@@ -130,9 +131,10 @@ public final class LinkPlans {
         return dropped;
     }
 
-    /** The topics that a reversed link would mirror. */
+    /** The topics that a reversed link would mirror. Fails if that is unknown, because a topic that is left out is not verified. */
     List<String> reversible(MirrorLink wanted, MirrorSource source) {
-        return includedTopics(decide(wanted, await(source.topics(wanted.topics()::matches)), true));
+        List<RemoteTopic> found = await(source.topics(wanted.topics()::matches));
+        return includedTopics(await(decide(wanted, found, true).compose(LocalGroups::require)));
     }
 
     /** Tests a link's changed config. A source that has none of its mirror topics is a different cluster. */
@@ -157,8 +159,9 @@ public final class LinkPlans {
                 .toList();
     }
 
-    private List<Outcome<String>> decide(MirrorLink wanted, List<RemoteTopic> found, boolean existing) {
-        Outcome<List<Outcome<String>>> outcome = await(metadata.submit(state -> {
+    private Future<Outcome<List<Outcome<String>>>> decide(
+            MirrorLink wanted, List<RemoteTopic> found, boolean existing) {
+        return metadata.submit(state -> {
             Decision<Outcome<MirrorLink>> linked = decisions.link(state, wanted, random);
             if (linked.reply() instanceof Outcome.Refused<MirrorLink> refused) {
                 return new Decision<>(List.of(), refused(refused.error(), found.size()));
@@ -169,8 +172,7 @@ public final class LinkPlans {
                     decisions.mirror(then, wanted.name(), topics, existing).reply();
             return new Decision<>(
                     List.of(), existing ? decided : withoutAbsent(then.image(), wanted.name(), topics, decided));
-        }));
-        return outcome.fold(topics -> topics, error -> refused(error, found.size()));
+        });
     }
 
     private static List<Outcome<String>> withoutAbsent(

@@ -22,6 +22,7 @@ import io.millrace.metadata.controller.security.QuotaDecisions;
 import io.millrace.metadata.internaltopic.InternalTopics;
 import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.DryRunMetadata;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.transaction.TransactionMarkers;
@@ -184,6 +185,7 @@ public final class MirrorService {
                 return plan;
             }
             if (existing.isPresent()) {
+                RequestScope.onOtherChange();
                 Report rewound = await(existing.get().rewindGroups().get());
                 rejectIf(rewound.error(
                         "No topic was changed, because not all committed offsets could be replaced:", " "));
