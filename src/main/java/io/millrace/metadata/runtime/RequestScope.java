@@ -10,7 +10,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.spi.context.storage.AccessMode;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
@@ -48,9 +47,12 @@ public final class RequestScope {
         this.disconnected = disconnected;
     }
 
-    /** Calls the handler of the request, on a duplicate of the caller's context. */
+    /** Calls the handler of the request, on a duplicate of the caller's context. A caller without a context has no connection that could end. */
     public <T> Future<T> call(Supplier<Future<T>> handler) {
-        ContextInternal caller = Objects.requireNonNull(ContextInternal.current(), "A request needs a context");
+        ContextInternal caller = ContextInternal.current();
+        if (caller == null) {
+            return handler.get();
+        }
         ContextInternal scoped = caller.duplicate();
         ConcurrentMap<Object, Object> locals = new ConcurrentHashMap<>(Map.of(RequestScope.class, this));
         scoped.putLocal(ContextInternal.LOCAL_MAP, AccessMode.CONCURRENT, locals);
