@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -41,7 +40,7 @@ class TypedRouteTest {
             Map<String, @Nullable String> configs,
             @JsonInclude(NON_NULL) @Nullable List<Color> colors,
             @JsonInclude(NON_NULL) @Nullable JsonObject extra,
-            @JsonAlias("why") @Nullable String reason) {
+            @Nullable String reason) {
         Order {
             if (name.isEmpty()) {
                 throw new RequestRejectedException(ProblemCode.BAD_REQUEST, "empty name");
@@ -98,7 +97,7 @@ class TypedRouteTest {
         ApiReply reply = post(
                 route -> route,
                 "{'name':'a','count':' 7','urgent':'true','parts':[{'part_number':1}],'configs':{'k':5},"
-                        + "'colors':['red'],'extra':{'a':[1]},'why':'b'}");
+                        + "'colors':['red'],'extra':{'a':[1]},'reason':'b'}");
 
         Order order = new Order(
                 "a",
@@ -115,7 +114,7 @@ class TypedRouteTest {
 
     @Test
     void readsTheResponseOfAnotherVersion() {
-        Receipt receipt = ApiJson.read(json("{'name':'a','why':'b','missing':[3],'later':1}"), Receipt.class);
+        Receipt receipt = ApiJson.read(json("{'name':'a','reason':'b','missing':[3],'later':1}"), Receipt.class);
 
         assertThat(receipt.missing()).containsExactly(3);
         assertThat(receipt.order().reason()).isEqualTo("b");

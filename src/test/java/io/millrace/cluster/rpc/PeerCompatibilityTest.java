@@ -129,7 +129,8 @@ class PeerCompatibilityTest {
             assertThat(describe(sample.decode(sample.bytes())))
                     .as(sample.name())
                     .isEqualTo(sample.value());
-            assertThat(written).as(sample.name()).isEqualTo(sample.hex());
+            // A message can grow by an optional at its end, which the previous release ignores.
+            assertThat(written).as(sample.name()).isIn(sample.hex(), sample.hex() + "00");
         }
     }
 

@@ -57,7 +57,8 @@ final class ShareStateMessages {
     }
 
     private static Optional<List<Optional<StoredLock>>> locksOf(List<StoredRun> runs) {
-        return Optional.of(runs.stream().map(StoredRun::lock).toList());
+        return Optional.of(runs.stream().map(StoredRun::lock).toList())
+                .filter(locks -> locks.stream().anyMatch(Optional::isPresent));
     }
 
     private record Write(

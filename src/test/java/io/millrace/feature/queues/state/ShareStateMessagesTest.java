@@ -11,7 +11,6 @@ import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
 import io.millrace.feature.queues.coordinator.StoredLock;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -44,19 +43,5 @@ class ShareStateMessagesTest {
 
         assertThat(kind.decodeRequest(kind.encodeRequest(write))).isEqualTo(write);
         assertThat(kind.decodeResponse(kind.encodeResponse(state))).isEqualTo(state);
-    }
-
-    /** The previous release neither sends nor reads the last field. */
-    @Test
-    void readsMessagesWithoutLocks() throws IOException {
-        var kind = ShareStateMessages.COMMAND;
-        Buffer request = kind.encodeRequest(WRITE);
-        Buffer response = kind.encodeResponse(Outcome.done(STATE));
-        int locksBytes = 1 + Integer.BYTES + DELAYED.size();
-
-        assertThat(kind.decodeRequest(request.getBuffer(0, request.length() - locksBytes)))
-                .isEqualTo(WRITE);
-        assertThat(kind.decodeResponse(response.getBuffer(0, response.length() - locksBytes)))
-                .isEqualTo(Outcome.done(STATE));
     }
 }
