@@ -52,30 +52,39 @@ final class LogDivergenceFinder {
             settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
             try (KafkaConsumer<byte[], byte[]> consumer =
                     new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                Set<TopicPartition> partitions = parted.keySet();
+                Set<TopicPartition> partitions = Set.copyOf(parted.keySet());
                 consumer.assign(partitions);
                 // Discovers the leaders. Without their epochs, the consumer would skip validation.
                 consumer.endOffsets(partitions, TIMEOUT);
-                parted.forEach((partition, tip) -> consumer.seek(
-                        partition, new OffsetAndMetadata(tip.endOffset(), Optional.of(tip.leaderEpoch()), "")));
-                partitions.forEach(partition -> shared.merge(partition, valid(consumer, partition, shared), Math::min));
+                while (!parted.isEmpty()) {
+                    validate(consumer, parted, shared);
+                }
             }
         }
         return shared;
     }
 
-    /** Each truncation error resolves at least one partition. */
-    private static long valid(
-            KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, Map<TopicPartition, Long> ends) {
-        while (true) {
-            try {
-                return consumer.position(partition, TIMEOUT);
-            } catch (LogTruncationException parting) {
-                Map<TopicPartition, OffsetAndMetadata> known = parting.divergentOffsets();
-                parting.offsetOutOfRangePartitions().keySet().forEach(other -> {
-                    OffsetAndMetadata offset = known.get(other);
-                    consumer.seek(other, offset == null ? ends.getOrDefault(other, 0L) : offset.offset());
-                });
+    /**
+     * Moves at least one partition from {@code open} to {@code shared}. If several leaders report a truncation at once, the consumer
+     * keeps only one error, and asks the others again only after its request timeout, or after a seek.
+     */
+    private static void validate(
+            KafkaConsumer<byte[], byte[]> consumer,
+            Map<TopicPartition, LogEndAndEpoch> open,
+            Map<TopicPartition, Long> shared) {
+        open.forEach((partition, tip) ->
+                consumer.seek(partition, new OffsetAndMetadata(tip.endOffset(), Optional.of(tip.leaderEpoch()), "")));
+        try {
+            for (TopicPartition partition : Set.copyOf(open.keySet())) {
+                shared.merge(partition, consumer.position(partition, TIMEOUT), Math::min);
+                open.remove(partition);
+            }
+        } catch (LogTruncationException truncated) {
+            truncated.divergentOffsets().forEach((partition, at) -> shared.merge(partition, at.offset(), Math::min));
+            for (TopicPartition partition :
+                    truncated.offsetOutOfRangePartitions().keySet()) {
+                open.remove(partition);
+                consumer.seek(partition, shared.getOrDefault(partition, 0L));
             }
         }
     }
