@@ -39,7 +39,7 @@ final class UseCaseRules {
                     ours("common.concurrent", "service", "metadata.service", "feature.*.service", "feature.*.runtime"))
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(UseCases.class)
+            .areAssignableTo(UseCases.class)
             .because("a virtual thread must stay off the paths of records and jobs, and out of routes");
 
     @ArchTest

@@ -37,6 +37,10 @@ public final class UseCases {
         public Rejection(OperationError.Reason reason, String message) {
             this(new OperationError(reason, message));
         }
+
+        public OperationError error() {
+            return error;
+        }
     }
 
     /** Starts a use case. The result completes on the caller's context, and fails with whatever the steps throw. */
@@ -63,7 +67,7 @@ public final class UseCases {
         });
     }
 
-    /** Suspends the use case until a future completes or the broker stops. Throws the future's failure as it is. */
+    /** Suspends the use case until a future completes. Throws its failure as it is, or a {@link Rejection} if the broker stops. */
     public static <T extends @Nullable Object> T await(Future<T> future) {
         ContextInternal context = ContextInternal.current();
         if (context == null || context.threadingModel() != ThreadingModel.VIRTUAL_THREAD) {
@@ -74,7 +78,7 @@ public final class UseCases {
         // Vert.x waits for its virtual threads when it closes, and many futures never complete after that.
         CloseFuture closing = context.owner().closeFuture();
         Closeable stop = closed -> {
-            result.tryFail("The broker is shutting down");
+            result.tryFail(new Rejection(OperationError.Reason.SHUTTING_DOWN, "The broker is shutting down."));
             closed.succeed();
         };
         if (!closing.add(stop)) {

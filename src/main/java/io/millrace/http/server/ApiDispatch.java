@@ -1,6 +1,7 @@
 package io.millrace.http.server;
 
 import io.millrace.common.SystemClock;
+import io.millrace.common.concurrent.UseCases.Rejection;
 import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.http.ApiReply;
@@ -10,6 +11,7 @@ import io.millrace.http.ErrorFormat;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
@@ -349,6 +351,9 @@ final class ApiDispatch {
     private static ApiReply replyTo(Throwable failure, HttpServerRequest request, ErrorFormat errorFormat) {
         if (failure instanceof RequestRejectedException refused) {
             return refused.problem().toReply(errorFormat);
+        }
+        if (failure instanceof Rejection rejection) {
+            return Problems.of(rejection.error()).toReply(errorFormat);
         }
         log.error("{} {} failed", request.method(), request.path(), failure);
         return new Problem(

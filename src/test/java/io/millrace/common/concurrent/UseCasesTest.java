@@ -89,7 +89,7 @@ class UseCasesTest {
             started.complete();
             try {
                 return await(Promise.promise().future());
-            } catch (RuntimeException failure) {
+            } catch (UseCases.Rejection failure) {
                 ending.set(failure.getMessage());
                 throw failure;
             }
@@ -98,7 +98,7 @@ class UseCasesTest {
 
         vertx.close().await();
 
-        assertThat(ending).hasValue("The broker is shutting down");
+        assertThat(ending).hasValue("The broker is shutting down.");
     }
 
     @Test
