@@ -19,11 +19,11 @@ import io.millrace.service.hosted.HostedConsumer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -51,8 +51,8 @@ public final class ShareConsumer extends HostedConsumer {
     private final ShareMembership membership;
     private final RoutedShares shares;
     private final AcquiredRecords.Converter converter;
-    /** The partitions in which the group is known to have a start offset. */
-    private final Set<PartitionId> begun = new HashSet<>();
+    /** The loads that give the group a start offset in each partition. A heartbeat repeats one that has failed. */
+    private final Map<PartitionId, Future<Outcome<Long>>> begun = new HashMap<>();
 
     /**
      * The error for the next poll, if the last one returned some records and released unreadable ones. Those could
@@ -288,18 +288,13 @@ public final class ShareConsumer extends HostedConsumer {
      */
     private Future<Void> beginInNew() {
         List<PartitionId> places = membership.assignment();
-        begun.retainAll(new HashSet<>(places));
-        List<Future<?>> asked = new ArrayList<>();
-        for (PartitionId place : places) {
-            if (begun.add(place)) {
-                asked.add(shares.redeliver(groupId, place, List.of(), 0).onComplete(answer -> {
-                    if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {
-                        begun.remove(place); // The next heartbeat retries.
-                    }
-                }));
-            }
-        }
-        return Future.join(asked).transform(done -> Future.succeededFuture());
+        begun.keySet().retainAll(new HashSet<>(places));
+        begun.values().removeIf(load -> load.failed() || load.result() instanceof Outcome.Refused<Long>);
+        // A subscription also waits for the loads that a periodic heartbeat has started.
+        List<Future<Outcome<Long>>> loads = places.stream()
+                .map(place -> begun.computeIfAbsent(place, _ -> shares.load(groupId, place)))
+                .toList();
+        return Future.join(loads).transform(done -> Future.succeededFuture());
     }
 
     /**
