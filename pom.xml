@@ -43,8 +43,8 @@
     <micrometer.version>1.18.1</micrometer.version>
     <!-- The one that micrometer-registry-prometheus is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- The one that this Netty names. -->
-    <tcnative.version>2.0.86.Final</tcnative.version>
+    <!-- At least the one that this Netty names. -->
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
