@@ -311,9 +311,9 @@ final class ApiDispatch {
                 }));
     }
 
-    /** A topic that is created for producers or consumers does not depend on the first of them. */
+    /** A topic or group that is created for producers or workers does not depend on the first of them. */
     private static Future<ApiReply> handle(RoutingContext context, Route route, ApiRequest request) {
-        return route.isMutating() && !route.produces() && !route.polls()
+        return route.isMutating() && !route.spec().application() && !route.produces()
                 ? new RequestScope(RequestScope.NO_TIMEOUT, context.response()::closed)
                         .call(() -> route.handler().handle(request))
                 : route.handler().handle(request);
