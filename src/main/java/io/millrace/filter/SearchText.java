@@ -26,11 +26,17 @@ public final class SearchText {
     /** No character after the first two planes has a case. */
     private static final int CASED_CODE_POINTS = 0x20000;
 
-    /** By folded character, the other characters that fold to it. */
-    private static final Map<Integer, List<Integer>> OTHER_CASES = IntStream.range(0, CASED_CODE_POINTS)
-            .filter(character -> fold(character) != character)
-            .boxed()
-            .collect(Collectors.groupingBy(SearchText::fold));
+    private static final int KELVIN_SIGN = 0x212A;
+    private static final int LONG_S = 0x17F;
+
+    /** Takes a tenth of a second to build, which a search for ASCII text does not wait for. */
+    private static final class AllCases {
+        /** By folded character, the other characters that fold to it. */
+        static final Map<Integer, List<Integer>> OTHERS = IntStream.range(0, CASED_CODE_POINTS)
+                .filter(character -> fold(character) != character)
+                .boxed()
+                .collect(Collectors.groupingBy(SearchText::fold));
+    }
 
     private final String text;
 
@@ -76,7 +82,11 @@ public final class SearchText {
 
     private static Stream<Integer> cases(int character) {
         int folded = fold(character);
-        return Stream.concat(Stream.of(folded), OTHER_CASES.getOrDefault(folded, List.of()).stream());
+        Stream<Integer> others = folded <= LAST_ASCII
+                ? Stream.of(Character.toUpperCase(folded), KELVIN_SIGN, LONG_S)
+                        .filter(other -> other != folded && fold(other) == folded)
+                : AllCases.OTHERS.getOrDefault(folded, List.of()).stream();
+        return Stream.concat(Stream.of(folded), others);
     }
 
     private static Stream<String> escapes(int character) {
