@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * that is part of a message fails here, because it would break a rolling upgrade.
  *
  * <p>The core and each feature have a peer-messages.txt. A line has the request's name, "request" or "response", the bytes, and the value.
+ * The bytes after a "+" are an optional that this release appends, and that the previous one neither sends nor reads.
  */
 class PeerCompatibilityTest {
     private static final String SAMPLES = "peer-messages.txt";
@@ -48,7 +49,7 @@ class PeerCompatibilityTest {
         }
 
         Buffer bytes() {
-            return Buffer.buffer(HEX.parseHex(hex));
+            return Buffer.buffer(HEX.parseHex(hex.replaceFirst("\\+.*", "")));
         }
 
         PeerRequest<?, ?> kind() {
@@ -129,8 +130,7 @@ class PeerCompatibilityTest {
             assertThat(describe(sample.decode(sample.bytes())))
                     .as(sample.name())
                     .isEqualTo(sample.value());
-            // A message can grow by an optional at its end, which the previous release ignores.
-            assertThat(written).as(sample.name()).isIn(sample.hex(), sample.hex() + "00");
+            assertThat(written).as(sample.name()).isEqualTo(sample.hex().replace("+", ""));
         }
     }
 
