@@ -4,9 +4,12 @@ import io.millrace.http.BaseUri;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +23,23 @@ final class CrossSiteGuard {
             "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
                     + "connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
+    /** Every response has them, so they are encoded once. */
+    private static final List<Map.Entry<CharSequence, CharSequence>> SECURITY_HEADERS = List.of(
+            encoded("Content-Security-Policy", CONTENT_POLICY),
+            encoded("X-Content-Type-Options", "nosniff"),
+            encoded("X-Frame-Options", "DENY"),
+            encoded("Referrer-Policy", "no-referrer"),
+            encoded("Cross-Origin-Resource-Policy", "same-origin"));
+
     private CrossSiteGuard() {}
+
+    private static Map.Entry<CharSequence, CharSequence> encoded(String name, String value) {
+        return Map.entry(HttpHeaders.createOptimized(name), HttpHeaders.createOptimized(value));
+    }
 
     /** Sets the headers that forbid external resources, framing and MIME sniffing. */
     static void addSecurityHeaders(HttpServerResponse response) {
-        response.putHeader("Content-Security-Policy", CONTENT_POLICY)
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .putHeader("X-Frame-Options", "DENY")
-                .putHeader("Referrer-Policy", "no-referrer")
-                .putHeader("Cross-Origin-Resource-Policy", "same-origin");
+        SECURITY_HEADERS.forEach(header -> response.putHeader(header.getKey(), header.getValue()));
     }
 
     /** Returns why a modifying request is rejected, or empty if it is allowed. */

@@ -81,11 +81,14 @@ final class ShareStateWriter {
      * acknowledgement and the next delivery share it.
      */
     void begin() {
-        if (writing || abandoned != null || (waiting.isEmpty() && !partition.hasChanges())) {
-            return;
+        if (isDue()) {
+            writing = true;
+            context.runOnContext(later -> write());
         }
-        writing = true;
-        context.runOnContext(later -> write());
+    }
+
+    private boolean isDue() {
+        return !writing && abandoned == null && (!waiting.isEmpty() || partition.hasChanges());
     }
 
     private void write() {
@@ -117,8 +120,11 @@ final class ShareStateWriter {
             return;
         }
         boolean deliverable = partition.onPersisted();
+        if (isDue()) {
+            writing = true;
+            write(); // The next write proceeds while the responses to this one are sent.
+        }
         answered.forEach(promise -> promise.complete(Optional.empty()));
-        begin();
         if (deliverable) {
             onDeliverable.run();
         }

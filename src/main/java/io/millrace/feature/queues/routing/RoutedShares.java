@@ -150,6 +150,9 @@ public final class RoutedShares {
                 fetchParams.maxWaitMs(),
                 parts(fetchParams.maxBytes(), leaders.size()),
                 parts(fetchParams.maxRecords(), leaders.size()));
+        if (leaders.size() == 1) {
+            return shareFetchOn(leaders.keySet().iterator().next(), shareFetch, part);
+        }
         List<Future<Visited>> asked = new ArrayList<>();
         leaders.forEach((node, places) -> asked.add(shareFetchOn(node, part(shareFetch, places), part)));
         return Future.join(asked)
