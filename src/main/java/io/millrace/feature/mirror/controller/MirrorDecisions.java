@@ -22,6 +22,7 @@ import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.SoftDeleteDecisions;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.PlacementPlanner;
@@ -60,7 +61,7 @@ public final class MirrorDecisions {
 
     private final MirrorConfigSync configSync;
     private final HeapAccount partitionHeap;
-    private final int nodeId;
+    private final BrokerConfig startup;
 
     /** Uses the default heap limits. */
     public MirrorDecisions(BrokerConfig startup) {
@@ -69,7 +70,7 @@ public final class MirrorDecisions {
 
     public MirrorDecisions(BrokerConfig startup, HeapBudget heap) {
         this.partitionHeap = heap.account(HeapUse.PARTITIONS);
-        this.nodeId = startup.nodeId();
+        this.startup = startup;
         this.configSync = new MirrorConfigSync(startup);
     }
 
@@ -213,7 +214,8 @@ public final class MirrorDecisions {
         ClusterState current = state;
         List<MetadataChange> changes = new ArrayList<>();
         List<Outcome<String>> reply = new ArrayList<>();
-        PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image(), new ReplicaLoad());
+        PartitionAdmission admission =
+                new PartitionAdmission(partitionHeap, startup.nodeId(), state.image(), new ReplicaLoad());
         for (SourceTopic topic : topics) {
             Outcome<List<MetadataChange>> decided =
                     admission.admit(current.image(), mirror(current, link, topic, existing), made -> made);
@@ -318,7 +320,8 @@ public final class MirrorDecisions {
             return Outcome.refused(Reason.INVALID_REQUEST, unfinished.get());
         }
         int nodes = PlacementPlanner.of(image).eligible().size();
-        int replicas = Math.max(1, Math.min(topic.replicationFactor(), nodes));
+        int replicas = Math.max(
+                1, Math.min(Math.max(topic.replicationFactor(), DefaultReplication.of(startup, image)), nodes));
         SourceTopic assumed = topic.keepingAllIfUnknown();
         return new ReplicaPlacement(image)
                 .place(topic.name(), 0, topic.partitions(), replicas)

@@ -10,8 +10,10 @@ import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
@@ -24,6 +26,7 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.mirror.MirrorLink;
 import io.millrace.metadata.mirror.NameFilter;
@@ -33,6 +36,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MirrorDecisionsTest {
     private static final TopicId ID = new TopicId(7, 7);
@@ -77,6 +82,22 @@ class MirrorDecisionsTest {
         assertThat(topic(state).partitions()).hasSize(2);
         assertThat(topic(state).overrides()).isEqualTo(Map.of("retention.ms", "1000"));
         assertThat(state.image().mirrors().sourceOf(ID)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3, 3", "2, 1, 2", "5, 3, 4"})
+    void aMirrorHasTheReplicasOfItsSourceOrOfANewTopicHere(int atSource, int byDefault, int expected) {
+        ClusterState state = linked;
+        for (int broker = 2; broker <= 4; broker++) {
+            state = state.apply(
+                    List.of(new BrokerRegistered(new BrokerRegistration(broker, List.of(), Optional.empty()))));
+        }
+        state = state.apply(List.of(new BrokerConfigChanged(
+                ClusterImage.RECORDED_DEFAULTS, Map.of(DefaultReplication.KEY, Integer.toString(byDefault)))));
+
+        state = mirror(state, new SourceTopic(ID, "orders", 1, atSource, Map.of(), Set.of()));
+
+        assertThat(topic(state).partitions().getFirst().replicas()).hasSize(expected);
     }
 
     @Test
