@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -116,6 +117,19 @@ class HttpClusterTest {
         ok(http.get(1).post(instance + "/subscription", "{\"topics\":[\"" + TOPIC + "\"]}"));
         Set<String> places = new HashSet<>();
         Set<Integer> values = new HashSet<>();
+        // The next owner of a partition repeats a response that no later request has confirmed.
+        http.get(0).produceNumbers(TOPIC, 100, 160);
+        long existing = IntStream.range(0, PARTITIONS)
+                .mapToLong(partition -> http.get(0)
+                        .get("/topics/" + TOPIC + "/partitions/" + partition + "/offsets")
+                        .json()
+                        .getLong("end_offset"))
+                .sum();
+        Await.until("the existing records are read and confirmed", () -> {
+            boolean readBefore = places.size() == existing;
+            take(http.get(turn++ % 3), instance, places, values);
+            return readBefore;
+        });
         try (KafkaConsumer<String, String> kafka = new KafkaConsumer<>(
                 Map.of(
                         "bootstrap.servers",
