@@ -160,7 +160,8 @@ final class QueuesWiring implements BrokerFeature {
                                         creatingGroups(http.mutatingServices()),
                                         cluster,
                                         routed,
-                                        group -> shares.configOf(group).sessionTimeoutMs(),
+                                        coordination.states(),
+                                        shares::configOf,
                                         timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs)),
                                 codec,
                                 http.memory()));

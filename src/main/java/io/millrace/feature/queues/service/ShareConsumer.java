@@ -5,12 +5,17 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.feature.queues.routing.RoutedShares.Visited;
+import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.metadata.ClusterView;
 import io.millrace.service.Permissions;
 import io.millrace.service.hosted.ConsumerException;
@@ -27,7 +32,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +46,8 @@ public final class ShareConsumer extends HostedConsumer {
      */
     private static final long MULTI_LEADER_WAIT_MS = 100;
 
-    /** How long a subscription waits for its assignment. A new group gets one within a second. */
-    private static final long ASSIGNMENT_TIMEOUT_MS = 5_000;
+    /** How long a subscription waits for its assignment and start offsets. A new group gets them within a second. */
+    private static final long START_TIMEOUT_MS = 15_000;
 
     private final Dependencies dependencies;
     private final String groupId;
@@ -68,14 +72,15 @@ public final class ShareConsumer extends HostedConsumer {
     /**
      * What all share consumers of a broker use.
      *
-     * @param sessionMs how long a group's consumer may be idle before its partitions are reassigned
+     * @param configs the effective config of a group
      * @param deadlines creates a deadline from a timeout in milliseconds
      */
     public record Dependencies(
             GroupService groups,
             ClusterView cluster,
             RoutedShares shares,
-            ToIntFunction<String> sessionMs,
+            ShareStateStore states,
+            Function<String, ShareConfig> configs,
             LongFunction<Deadline> deadlines) {}
 
     /** Creates a consumer. Its converter is built from a test for the topics whose schemas it may use */
@@ -119,7 +124,7 @@ public final class ShareConsumer extends HostedConsumer {
                 .toList();
     }
 
-    /** Waits for the first assignment, so that the group receives all records produced from now on. */
+    /** Waits for the first assignment and its start offsets, so that the group receives all records produced from now on. */
     @Override
     protected Future<Void> subscribe(List<String> topics, Optional<String> pattern) {
         if (pattern.isPresent()) {
@@ -128,19 +133,56 @@ public final class ShareConsumer extends HostedConsumer {
                     "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
         }
         membership.subscribe(topics);
-        return awaitAssignment(dependencies.deadlines().apply(ASSIGNMENT_TIMEOUT_MS));
+        return awaitStart(dependencies.deadlines().apply(START_TIMEOUT_MS));
     }
 
-    private Future<Void> awaitAssignment(Deadline deadline) {
-        return heartbeat()
-                .compose(sent -> membership.awaitsAssignment() && deadline.remainingMs() > 0 && !closed
-                        ? deadline.pause().compose(paused -> awaitAssignment(deadline))
-                        : Future.succeededFuture());
+    private Future<Void> awaitStart(Deadline deadline) {
+        return heartbeat().compose(sent -> hasStarted()).compose(started -> {
+            if (started || closed) {
+                return Future.succeededFuture();
+            }
+            if (deadline.remainingMs() <= 0) {
+                throw new ConsumerException(
+                        Reason.NOT_READY,
+                        "Share group '" + groupId
+                                + "' has no start offset in some partitions yet, because a leader or coordinator is unavailable."
+                                + " It can miss records until then. Repeat the subscription.");
+            }
+            return deadline.pause().compose(paused -> awaitStart(deadline));
+        });
+    }
+
+    /** Returns whether the group gets all later records. A partition that is offline may have its start offset from earlier. */
+    private Future<Boolean> hasStarted() {
+        if (membership.awaitsAssignment()) {
+            return Future.succeededFuture(false);
+        }
+        if (dependencies.configs().apply(groupId).resetsToEarliest()) {
+            return Future.succeededFuture(true);
+        }
+        return Future.all(begun.entrySet().stream()
+                        .filter(load -> hasFailed(load.getValue()))
+                        .map(load -> hasStartOffset(load.getKey()))
+                        .toList())
+                .map(all -> !all.list().contains(false));
+    }
+
+    private static boolean hasFailed(Future<Outcome<Long>> load) {
+        return load.failed() || load.result() instanceof Outcome.Refused<Long>;
+    }
+
+    private Future<Boolean> hasStartOffset(PartitionId place) {
+        ShareKey key = new ShareKey(groupId, place.topicId(), place.partition());
+        return dependencies
+                .states()
+                .send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
+                .map(stored -> stored.fold(state -> state.startOffset() != ShareState.UNSET, error -> false));
     }
 
     @Override
     protected Future<Void> maintain(long nowMs) {
-        if (!polls.isPolling() && nowMs - lastUsedMs > dependencies.sessionMs().applyAsInt(groupId)) {
+        if (!polls.isPolling()
+                && nowMs - lastUsedMs > dependencies.configs().apply(groupId).sessionTimeoutMs()) {
             return suspend();
         }
         if (topics().isEmpty() || nowMs < nextHeartbeatMs) {
@@ -289,7 +331,7 @@ public final class ShareConsumer extends HostedConsumer {
     private Future<Void> beginInNew() {
         List<PartitionId> places = membership.assignment();
         begun.keySet().retainAll(new HashSet<>(places));
-        begun.values().removeIf(load -> load.failed() || load.result() instanceof Outcome.Refused<Long>);
+        begun.values().removeIf(ShareConsumer::hasFailed);
         // A subscription also waits for the loads that a periodic heartbeat has started.
         List<Future<Outcome<Long>>> loads = places.stream()
                 .map(place -> begun.computeIfAbsent(place, _ -> shares.load(groupId, place)))
